@@ -47,8 +47,9 @@ QByteArray lineWithPidHeader(const Command &command)
 QByteArray killLine(qint64 pid, bool sudo)
 {
     const QString script = QStringLiteral("kill -TERM -$1 || kill -TERM $1\n"
-                                          "for i in 0 1 2 3 4 5 6 7 8 9; do\n"
+                                          "while IFS=. read -r now _ </proc/uptime; do\n"
                                           " kill -0 -$1 || kill -0 $1 || exit 0\n"
+                                          " [ $((now - ${began:=$now})) -le 2 ] || break\n"
                                           " sleep 0.2\ndone 2>/dev/null\nexit 1");
     const Command command = scriptCommand(script, {QString::number(pid)}, sudo);
     return encodeForLoginShell("exec " + shellLine(command) + " 2>/dev/null");

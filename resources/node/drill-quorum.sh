@@ -13,9 +13,10 @@ rule="ipproto 6 dport ${port:-5403} blackhole"
 restore='for family in -4 -6; do while ip $family rule del $0; do :; done; done 2>/dev/null'
 [ "$1" = cut ] || exec sh -c "$restore" "$rule"
 
-setsid sh -c 'left=$1
-while sleep 1; [ $((left -= 1)) -gt 0 ] && timeout 3 corosync-quorumtool -s | grep -q "^Nodes: *2"; do
-  [ $left -gt $(($1 - 5)) ] || ip rule show | grep -q "dport.*blackhole" || break
+setsid sh -c 'began=$(cut -d . -f 1 /proc/uptime)
+elapsed() { echo $(($(cut -d . -f 1 /proc/uptime) - began)); }
+while sleep 1; [ "$(elapsed)" -lt "$1" ] && timeout 3 corosync-quorumtool -s | grep -q "^Nodes: *2"; do
+  [ "$(elapsed)" -lt 5 ] || ip rule show | grep -q "dport.*blackhole" || break
 done
 '"$restore" "$rule" "$2" </dev/null >/dev/null 2>&1 &
 ip -4 rule add $rule || exit

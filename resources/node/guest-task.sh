@@ -28,20 +28,21 @@ echo $? >"$d/code"; mv "$d/code" "$d/end"' sh "$d" "$@" </dev/null >/dev/null 2>
  echo $! >"$d/pid"
 fi
 [ -e "$d/pid" ] || exit 75
-f='' ended=0
+f='' ended=''
 while :; do
  over=
- [ ! -e "$d/end" ] && kill -0 "$(cat "$d/pid")" 2>/dev/null || ended=$((ended + 1))
+ IFS=. read -r now _ </proc/uptime
+ [ ! -e "$d/end" ] && kill -0 "$(cat "$d/pid")" 2>/dev/null || ended=${ended:-$now}
  for t in "$logs"/*/*:"$type":"$guest":*; do
   [ -f "$t" ] && ! grep -qxF "$t" "$d/before" && f=$t
  done
  if [ -n "$f" ]; then
-  [ $ended = 0 ] || case $(tail -n 1 "$f") in *"TASK "* | *" finished "* | *" aborted "*) over=1;; esac
+  [ -z "$ended" ] || case $(tail -n 1 "$f") in *"TASK "* | *" finished "* | *" aborted "*) over=1;; esac
   c=$(wc -l <"$f")
   if [ "$c" -gt "$n" ]; then sed -n "$((n + 1)),${c}p" "$f" || exit; n=$c; fi
  fi
- if [ $ended -gt 0 ]; then
-  [ -n "$f" ] && [ -z "$over" ] && [ $ended -lt 20 ] || break
+ if [ -n "$ended" ]; then
+  [ -n "$f" ] && [ -z "$over" ] && [ $((now - ended)) -le 2 ] || break
   sleep 0.1
  else sleep 0.3; fi
 done

@@ -42,12 +42,11 @@ cd /
 setsid sh -c 'n=$1 r=$2
 shift 2
 sleep "$n"
-n=0
-while [ "$n" -lt 120 ]; do
+give_up=$(($(cut -d . -f 1 /proc/uptime) + 600))
+while :; do
  bad=
  for p; do ip link set dev "$p" up || bad=1; done
- [ -n "$bad" ] || break
- n=$((n + 1))
+ [ -n "$bad" ] && [ "$(cut -d . -f 1 /proc/uptime)" -lt $give_up ] || break
  sleep 5
 done
 printf "%s\n" "$r" | while read -r l; do

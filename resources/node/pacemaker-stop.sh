@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Functions that stop the resources of a Pacemaker cluster, and let them start again.
+# Functions that stop the resources of a Pacemaker cluster, and let them start again. They need clock.sh.
 
 # override NAME DEFAULT VALUE SECONDS: sets a cluster option for a limited time. Its rule expires
 # even if no node survives to remove it.
@@ -47,9 +47,9 @@ stop_resources() (
   override stop-all-resources false true 60 || exit
   for node; do standby "$node" --update on || exit; done
   for node; do
-    tries=30
+    give_up=$(($(now) + 30))
     until [ "$(standby "$node" --query --quiet 2>/dev/null)" = on ]; do
-      [ $((tries -= 1)) -gt 0 ] && sleep 1 || exit 1
+      [ "$(now)" -lt $give_up ] && sleep 1 || exit 1
     done
   done
 )

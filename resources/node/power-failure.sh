@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # A node's part in `binomectl power-failure`, which needs neither the console nor the network once
-# it has started. The console appends this file to pve-stop.sh and pacemaker-stop.sh, and stores
+# it has started. The console appends this file to the scripts whose functions it calls, and stores
 # the result as /var/run/binome-poweroff/script.
 #
 #   start HALT OFF  shuts down after HALT seconds, and forces the power off after OFF seconds
@@ -21,8 +21,6 @@ has_pve_ha() { [ -s "$BINOME_ROOT/etc/pve/ha/resources.cfg" ]; }
 runs_pacemaker() { [ -d "$BINOME_ROOT/var/lib/pacemaker" ] && cibadmin --query >/dev/null 2>&1; }
 timer_is_running() { grep -qs binome-poweroff "/proc/$(cat "$run/pid" 2>/dev/null || echo 0)/cmdline"; }
 
-# Times are seconds since boot, which a change of the clock does not affect.
-now() { cut -d . -f 1 /proc/uptime; }
 seconds_until() { echo $(($(cat "$run/$1") - $(now))); }
 is_due() { [ "$(seconds_until "$1")" -le 0 ]; }
 
@@ -53,12 +51,11 @@ start() {
   if ! has_systemd || ! timeout 3 systemd-run --quiet --property DefaultDependencies=no "$@"; then
     setsid "$@" </dev/null >"$run/log" 2>&1 &
   fi
-  for _ in $(seq 50); do
-    if timer_is_running; then return; fi
+  give_up=$(($(now) + 6))
+  until timer_is_running; do
+    [ "$(now)" -lt $give_up ] || { echo "the timer did not start" >&2; return 1; }
     sleep 0.1
   done
-  echo "the timer did not start" >&2
-  return 1
 }
 
 # Anything that can hang runs in the background, so that the times are kept.
@@ -117,10 +114,21 @@ halt_node() {
   if has_pve; then
     within $(($(seconds_until off) / 4)) stop_backups
     within 5 remove_backup_locks
-    ! has_pve_ha || within $(($(seconds_until off) * 5 / 6)) halt_pve_ha
+    within $(($(seconds_until off) * 5 / 6)) halt_pve_guests
   fi
   is_current_timer || return
   "$1" -h now || "$BINOME_ROOT/sbin/poweroff"
+}
+
+# The operating system would stop the HA guests and the others in turn.
+halt_pve_guests() {
+  shut_down_guests_outside_ha $(($(seconds_until off) * 2 / 3)) &
+  if has_pve_ha; then
+    halt_pve_ha
+  elif ! has_systemd; then
+    service rgmanager stop
+  fi
+  wait
 }
 
 # Stopped outside a shutdown, pve-ha-lrm freezes its services and closes its watchdog, whatever the
@@ -128,9 +136,8 @@ halt_node() {
 # does not reset when it loses quorum. The guests keep running, so they are shut down here.
 halt_pve_ha() {
   freeze_pve_ha &
-  pvesh create /nodes/localhost/stopall &
   within 5 await_lrm_stopping
-  guest_time=$(($(seconds_until off) / 2))
+  guest_time=$(($(seconds_until off) * 2 / 3))
   shut_down_ha_guests $((guest_time < 180 ? guest_time : 180))
   wait
 }
@@ -160,8 +167,8 @@ resume_pacemaker() { end_overrides; }
 
 # The peer or the quorum server may return much later.
 resume() {
-  # Pacemaker was running when the power failed, but it may not be enabled at boot.
-  [ "$1" != pacemaker ] || systemctl start corosync pacemaker
+  # The cluster was running when the power failed, but it may not be enabled at boot.
+  if [ "$1" = pacemaker ]; then start_corosync pacemaker; else start_corosync; fi
   until timer_is_running || "resume_$1"; do sleep 5; done
   timer_is_running || remove_boot_unit
 }

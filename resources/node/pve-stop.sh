@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Functions that stop the guests of a Proxmox VE cluster, and let them start again.
+# Functions that stop the guests of a Proxmox VE cluster, and let them start again. They need clock.sh.
 pve=$BINOME_ROOT/etc/pve
 stopped_list=$pve/binome-stopped-guests
 
@@ -81,7 +81,7 @@ restore_services() {
   waiting=$(listed_services) || return
   disabled=
   result=0
-  rounds=180
+  settle_by=$(($(now) + 180))
   while :; do
     unsettled=$(services_in 'error|request_stop' | grep -xF "$waiting")
     request started $(echo "$waiting" | grep -vxF "$unsettled") || result=$?
@@ -90,29 +90,9 @@ restore_services() {
     failed=$(services_in error | grep -xF "$waiting")
     [ "$failed" = "$disabled" ] || request disabled $failed || return
     disabled=$failed
-    rounds=$((rounds - 1))
-    [ $rounds -gt 0 ] || { echo "the HA manager has not stopped" $waiting >&2; return 1; }
+    [ "$(now)" -lt $settle_by ] || { echo "the HA manager has not stopped" $waiting >&2; return 1; }
     sleep 1
   done
   [ $result = 0 ] || return $result
   rm -f "$stopped_list"
 }
-
-# shut_down_ha_guests SECONDS: those of this node, whatever their locks. It powers them off after
-# that time. `qm shutdown` and `pct shutdown` would only pass the request to the HA manager.
-shut_down_ha_guests() (
-  for service in $(services_in '[a-z_]+'); do
-    id=${service#*:}
-    if [ -e "$pve/lxc/$id.conf" ]; then
-      lxc-stop --name "$id" --timeout "$1" &
-    elif [ -e "$BINOME_ROOT/var/run/qemu-server/$id.pid" ]; then
-      perl -MPVE::CLI::qm -e '
-        PVE::CLI::qm->setup_environment;
-        PVE::Cluster::cfs_update();
-        my ($id, $timeout, $skiplock, $nocheck, $shutdown, $force) = (@ARGV, 1, 0, 1, 1);
-        PVE::QemuServer::vm_stop(PVE::Storage::config(), $id, $skiplock, $nocheck, $timeout, $shutdown, $force);
-      ' "$id" "$1" || { echo system_powerdown | qm monitor "$id" && qm wait "$id" --timeout "$1"; } &
-    fi
-  done
-  wait
-)

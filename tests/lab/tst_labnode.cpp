@@ -26,6 +26,7 @@ private slots:
     void nodeShutsDownAndRebootsCleanly();
     void theWholeClusterStopsAndStarts();
     void powerFailureShutdownContinuesAfterAFailedStop();
+    void powerFailureNeedsNoDataFolder();
     void refusesUnsafeNodeActions();
     void theBmcIsReachedThroughTheOtherNode();
 };
@@ -140,6 +141,19 @@ void TstLabNode::powerFailureShutdownContinuesAfterAFailedStop()
     for (const int guest : {100, 101, 102})
         QVERIFY2(OpenLab::within([&] { return shows(u"%1 .*running"_s.arg(guest)); }),
                  lab.lastOutput().constData());
+}
+
+void TstLabNode::powerFailureNeedsNoDataFolder()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.lastOutput().constData());
+    const CtlRun run = ctl(actionArguments(lab, {u"power-failure"_s, u"--deadline"_s, u"300"_s}),
+                           lab.folder() + u"/profile.json/no folder"_s);
+    ENDED(run, 0);
+    QVERIFY2(run.err.count("The shutdown continues") == 1, run.err.constData());
+    QVERIFY2(run.out.contains("Stop and disable pvevm:100, pvevm:101"), run.out.constData());
+    QVERIFY(lab.lab({u"status"_s}));
+    QCOMPARE(QString::fromUtf8(lab.lastOutput()).count(QRegularExpression(u"node[12] +off"_s)), 2);
 }
 
 void TstLabNode::refusesUnsafeNodeActions()

@@ -27,8 +27,10 @@ exec sh "$run/script" "$@")sh";
 
 Command powerFailureScript(const QStringList &arguments, std::chrono::seconds timeout)
 {
-    const QString script = nodeScript(u"pve-stop.sh"_s) + nodeScript(u"pacemaker-stop.sh"_s)
-        + nodeScript(u"power-failure.sh"_s);
+    QString script;
+    for (const QString &part : {u"clock.sh"_s, u"corosync-start.sh"_s, u"guest-shutdown.sh"_s,
+                                u"pve-stop.sh"_s, u"pacemaker-stop.sh"_s, u"power-failure.sh"_s})
+        script += nodeScript(part);
     Command command = shellCommand(storeAndRunScript, arguments, script.toUtf8());
     command.shownAs = u"sh /var/run/binome-poweroff/script "_s + arguments.join(u' ');
     command.timeout = timeout;

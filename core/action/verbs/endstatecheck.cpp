@@ -125,15 +125,28 @@ void compareMembers(QList<EndStateDifference> &found, const EndState &expected,
                 {Message::tr("%1 has joined the cluster, but is unreachable", {node.name.text()}),
                  !isConfirmedOff(machine, snapshot)});
     }
+}
+
+void compareVotes(QList<EndStateDifference> &found, const EndState &expected,
+                  const ClusterSnapshot &snapshot)
+{
     if (expected.voter.isEmpty())
         return;
-    const QuorumState *quorum = freshFact(snapshot, expected.voter, &Machine::quorum);
-    if (!quorum)
-        found.append({Message::tr("%1 does not report its votes", {expected.voter.text()})});
-    else if (quorum->totalVotes < expected.votes.left)
-        found.append({Message::tr(
-            "the vote count on %1 is %2 instead of %3",
-            {expected.voter.text(), qint64(quorum->totalVotes), qint64(expected.votes.left)})});
+    QList<NodeName> voters{expected.voter};
+    // Each node gets the QDevice vote through its own daemon.
+    for (const NodeEndState &node : expected.nodes) {
+        if (node.change == NodeChange::Joins && freshFact(snapshot, node.name, &Machine::corosync))
+            voters << node.name;
+    }
+    for (const NodeName &voter : std::as_const(voters)) {
+        const QuorumState *quorum = freshFact(snapshot, voter, &Machine::quorum);
+        if (!quorum)
+            found.append({Message::tr("%1 does not report its votes", {voter.text()})});
+        else if (quorum->totalVotes < expected.votes.left)
+            found.append({Message::tr(
+                "the vote count on %1 is %2 instead of %3",
+                {voter.text(), qint64(quorum->totalVotes), qint64(expected.votes.left)})});
+    }
 }
 
 // A verdict that was not good before may have causes that are unrelated to the plan.
@@ -168,6 +181,7 @@ EndStateDifference differenceFrom(const EndState &expected, const ClusterSnapsho
     QList<EndStateDifference> found;
     compareGuests(found, expected, snapshot);
     compareMembers(found, expected, snapshot);
+    compareVotes(found, expected, snapshot);
     if (found.isEmpty()) // otherwise the verdicts would repeat the same cause
         compareVerdicts(found, expected, snapshot);
     if (found.isEmpty())

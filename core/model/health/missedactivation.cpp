@@ -52,8 +52,12 @@ QString corosyncRejoinCommand(const NodeName &node, const ClusterSnapshot &snaps
     const ConfigurationFiles &files = kindOf(snapshot).files();
     const Machine &peer = machineOf(snapshot, peerOf(snapshot, node));
     const bool isProxmoxVe = files.committed != files.local;
+    QStringList units{QStringLiteral("corosync")};
+    if (snapshot.configuration && snapshot.configuration->quorumServer)
+        units << QStringLiteral("corosync-qdevice");
+    if (!isProxmoxVe)
+        units << QStringLiteral("pacemaker");
     return QStringLiteral("scp %1:%2 %2 && systemctl start %3")
-        .arg(peer.name.text(), files.local,
-             isProxmoxVe ? QStringLiteral("corosync") : QStringLiteral("corosync pacemaker"));
+        .arg(peer.name.text(), files.local, units.join(u' '));
 }
 } // namespace Core

@@ -12,6 +12,7 @@
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/stack/corosync/corosyncstart.h"
 
 namespace Core
 {
@@ -127,11 +128,16 @@ void addWaitForJoin(CorosyncNodeDraft &draft)
         return member && member->state == MemberState::Member
             && isMachineReachable(now.machines.value(node));
     };
-    draft.add(conditionStep(Message::tr("Wait for %1 to boot and join", {node.text()}),
-                            "corosync-quorumtool -l", bootTimeout,
-                            conditionFrom(isCounted,
-                                          Message::tr("%2 does not list %1 as a member yet",
-                                                      {node.text(), survivor.text()}))));
+    const auto runsPacemakerIfUsed = [node](const ClusterSnapshot &now) {
+        return !usesResourceTerms(now) || freshFact(now, node, &Machine::pacemaker);
+    };
+    const Condition hasJoined
+        = both(conditionFrom(isCounted,
+                             Message::tr("%2 does not list %1 as a member yet",
+                                         {node.text(), survivor.text()})),
+               conditionFrom(runsPacemakerIfUsed,
+                             Message::tr("Pacemaker is not running on %1", {node.text()})));
+    draft.add(rejoinAfterBootStep(node, hasJoined, draft.snapshot));
     if (!replicationOf(draft.snapshot).isEmpty())
         draft.add(awaitReplicationStep(node, survivor));
 }

@@ -11,6 +11,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/parse/corosyncconf.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updatereadiness.h"
@@ -42,14 +43,14 @@ Step restartUnitStep(const NodeName &node, const QString &unit)
         checkVotes(checks, node, now);
         return checks.blocked() ? refused(checks.findings.first().text) : Expected<void>();
     };
-    return onlyIf(
-        keepsQuorum,
-        commandStep({.title = Message::tr("Restart %1 on %2", {unit, node.text()}),
-                     .timeout = 3min,
-                     .pointOfNoReturn = true},
-                    node,
-                    {.program = u"systemctl"_s, .arguments = {u"restart"_s, unit}, .timeout = 2min},
-                    daemonsRestartedCondition(node)));
+    Command restart = unit == u"corosync" ? restartCorosyncCommand()
+                                          : commandLine({u"systemctl"_s, u"restart"_s, unit});
+    restart.timeout = 2min;
+    return onlyIf(keepsQuorum,
+                  commandStep({.title = Message::tr("Restart %1 on %2", {unit, node.text()}),
+                               .timeout = 3min,
+                               .pointOfNoReturn = true},
+                              node, restart, daemonsRestartedCondition(node)));
 }
 
 Step nestedVerbsStep(const UpdateStack &stack, StepInfo info, const QList<Verb> &verbs,
@@ -74,14 +75,15 @@ Step restartCorosyncStep(const UpdateStack &stack, const NodeName &node)
 {
     if (!stack.planOf(VerbKind::LeaveCluster))
         return restartUnitStep(node, u"corosync"_s);
-    return nestedVerbsStep(stack,
-                           {.title = Message::tr("Restart %1 on %2", {u"corosync"_s, node.text()}),
-                            .preview = u"systemctl stop corosync; systemctl start corosync"_s,
-                            .safeState = {Message::tr("%1 is in the cluster", {node.text()}),
-                                          u"binomectl node CLUSTER join "_s + node.text(),
-                                          Verb{VerbKind::JoinCluster, node}}},
-                           {{VerbKind::LeaveCluster, node}, {VerbKind::JoinCluster, node}},
-                           daemonsRestartedCondition(node));
+    return nestedVerbsStep(
+        stack,
+        {.title = Message::tr("Restart %1 on %2", {u"corosync"_s, node.text()}),
+         .preview = u"systemctl stop corosync; "_s + previewOf(startCorosyncCommand()),
+         .safeState
+         = {Message::tr("%1 is in the cluster", {node.text()}),
+            u"binomectl node CLUSTER join "_s + node.text(), Verb{VerbKind::JoinCluster, node}}},
+        {{VerbKind::LeaveCluster, node}, {VerbKind::JoinCluster, node}},
+        daemonsRestartedCondition(node));
 }
 
 // Extends a drain plan into the complete restart plan, including after the drain's queries have

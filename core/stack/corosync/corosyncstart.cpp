@@ -127,15 +127,11 @@ Expected<void> rejoinAfterBoot(Shell &shell, const NodeName &node, const Conditi
 Step rejoinAfterBootStep(const NodeName &node, const Condition &hasJoined,
                          const ClusterSnapshot &snapshot)
 {
-    return {
+    return watchStep(
         {.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
          .preview = previewOf(startAfterBootCommand(snapshot)),
          .timeout = bootTimeout,
-         .mayStopWatching = true,
-         .runsUnattended = true},
-        [node, hasJoined](Shell &shell) { return rejoinAfterBoot(shell, node, hasJoined); },
-        [isComplete = both(hasJoined, qdeviceVoteCondition(node))](Shell &shell) {
-            return awaitWithin(shell, 1min, isComplete);
-        }};
+         .mayStopWatching = true},
+        [node, hasJoined](Shell &shell) { return rejoinAfterBoot(shell, node, hasJoined); });
 }
 } // namespace Core

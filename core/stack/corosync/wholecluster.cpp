@@ -13,6 +13,7 @@
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/replication.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/stack/corosync/corosyncstart.h"
 
 namespace Core
 {
@@ -218,8 +219,12 @@ void planOrderedStart(WholeClusterDraft &draft, const WholeClusterSteps &steps)
         "corosync-quorumtool -s", bootTimeout,
         both(quorateCondition(first), quorateCondition(second))));
     steps.releaseGuests(draft);
-    draft.add(conditionStep(Message::tr("Wait until the guests are running"), steps.statusCommand,
-                            guestsStartWithin, checkGuestsAreRunning));
+    // A missing QDevice vote must not keep the guests down, so it is checked after their start.
+    Step running = conditionStep(Message::tr("Wait until the guests are running"),
+                                 steps.statusCommand, guestsStartWithin, checkGuestsAreRunning);
+    for (const NodeName &node : std::as_const(draft.nodes))
+        running = withQdeviceVoteCheck(node, std::move(running));
+    draft.add(std::move(running));
     draft.add(drbdReconnectStep(first, second));
 }
 } // namespace

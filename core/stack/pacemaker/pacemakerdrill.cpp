@@ -6,8 +6,9 @@
 #include "core/action/safety/defaultsafestates.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/stack/corosync/corosyncdrill.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/nestedplan.h"
-#include "core/stack/pacemaker/pacemakerplan.h"
+#include "core/stack/pacemaker/pacemakersteps.h"
 
 namespace Core
 {
@@ -16,7 +17,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Some administrators do not let the cluster start at boot.
 Expected<void> rejoinAfterDrill(Shell &shell, const NodeName &node)
 {
     const Condition hasBooted = conditionFrom(
@@ -24,15 +24,7 @@ Expected<void> rejoinAfterDrill(Shell &shell, const NodeName &node)
         Message::tr("%1 did not respond after the reset. Check its console.", {node.text()}));
     if (Expected<void> booted = awaitCondition(shell, hasBooted); !booted)
         return booted;
-    if (Expected<void> joined = awaitWithin(shell, 90s, inServiceCondition(node));
-        joined || !shell.sleepFor(0ms))
-        return joined;
-    const Verb join{.kind = VerbKind::JoinCluster, .node = node};
-    return planNested(shell,
-                      [&join](const ClusterSnapshot &now) {
-                          return pacemakerPlannerFor(join.kind)(join, now);
-                      })
-        .and_then([&shell](const ActionPlan &plan) { return runNested(shell, plan); });
+    return rejoinAfterBoot(shell, node, inServiceCondition(node));
 }
 
 DrillMethod pacemakerDrillMethod(ActionPlan &plan, const Verb &verb,
@@ -56,7 +48,7 @@ DrillMethod pacemakerDrillMethod(ActionPlan &plan, const Verb &verb,
     method.statusCommand = u"crm_mon -1"_s;
     method.recovery.push_back(
         {{.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
-          .preview = method.statusCommand,
+          .preview = previewOf(joinCommand()),
           .timeout = bootTimeout,
           .mayStopWatching = true,
           .runsUnattended = true},

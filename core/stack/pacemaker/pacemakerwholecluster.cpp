@@ -18,7 +18,8 @@ namespace
 Command pacemakerStopCommand(const QString &function, const QStringList &nodes,
                              const QString &change)
 {
-    Command command = scriptCommand(nodeScript(u"pacemaker-stop.sh"_s) + u"\"$@\""_s,
+    Command command = scriptCommand(nodeScript(u"clock.sh"_s) + nodeScript(u"pacemaker-stop.sh"_s)
+                                        + u"\"$@\""_s,
                                     QStringList{function} + nodes);
     command.shownAs = u"crm_attribute --name standby --lifetime reboot --node NODE %1 # %2"_s.arg(
         change, nodes.join(u' '));

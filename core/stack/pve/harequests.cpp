@@ -12,7 +12,8 @@ namespace
 {
 Command pveStopCommand(const QStringList &call, const QString &shownAs)
 {
-    Command command = scriptCommand(nodeScript(u"pve-stop.sh"_s) + u"\"$@\""_s, call);
+    Command command = scriptCommand(
+        nodeScript(u"clock.sh"_s) + nodeScript(u"pve-stop.sh"_s) + u"\"$@\""_s, call);
     command.shownAs = shownAs;
     return command;
 }

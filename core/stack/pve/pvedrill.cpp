@@ -9,6 +9,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/corosync/corosyncdrill.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/nestedplan.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
@@ -43,9 +44,21 @@ Step holdRejoinStep(const NodeName &node)
           Message::tr("%1 was not changed.", {RejoinHold::path})}});
 }
 
+// A reload would abort the pending start of corosync, so it waits for that start to end.
+Command releaseRejoinCommand()
+{
+    const Command start = startCorosyncCommand();
+    Command release = shellCommand(R"(rm -f "$1" && shift && "$@" && systemctl daemon-reload)",
+                                   QStringList{RejoinHold::path, start.program} + start.arguments);
+    release.shownAs
+        = u"rm -f %1; %2; systemctl daemon-reload"_s.arg(RejoinHold::path, start.shownAs);
+    release.timeout = start.timeout;
+    return release;
+}
+
 Step releaseRejoinStep(const NodeName &node)
 {
-    const Command release = visibleScript(RejoinHold::releaseScript, {RejoinHold::path});
+    const Command release = releaseRejoinCommand();
     const StateTest booted{
         node, commandLine({u"true"_s}),
         Message::tr("%1 did not respond after the reset. Check its console.", {node.text()})};
@@ -64,7 +77,7 @@ Step releaseRejoinStep(const NodeName &node)
     step.execute = [booted, send = step.execute](Shell &shell) {
         return awaitTests(shell, {booted}).and_then([&] { return send(shell); });
     };
-    return step;
+    return withQdeviceVoteCheck(node, std::move(step));
 }
 
 // The node may start the guest by itself at the same time, so only the result counts.

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pvewholecluster.h"
 
+#include "core/action/node/guestshutdown.h"
 #include "core/action/node/wholeclusterconditions.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/memberconditions.h"
 #include "core/model/facts/firstof.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/wholecluster.h"
 #include "core/stack/pve/harequests.h"
 #include "core/stack/pve/haservices.h"
@@ -31,11 +33,17 @@ Step longCommandStep(Message title, const NodeName &on, Command command, Conditi
     return isObserved ? step : requireReply(step);
 }
 
+QList<GuestView> guestsWithoutServiceOn(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    QList<GuestView> guests = guestsOn(node, snapshot);
+    guests.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
+    return guests;
+}
+
 Condition onlyHaGuestsCondition(const NodeName &node)
 {
     return [node](const ClusterSnapshot &now) -> Expected<void> {
-        QList<GuestView> left = guestsOn(node, now);
-        left.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
+        const QList<GuestView> left = guestsWithoutServiceOn(node, now);
         if (left.isEmpty())
             return {};
         return conditionNotMetError(Message::tr("Still running: %1", {namesOf(left)}));
@@ -132,11 +140,16 @@ void stopPveGuests(WholeClusterDraft &draft)
     for (const NodeName &node : std::as_const(draft.nodes))
         draft.add(longCommandStep(Message::tr("Cancel any running backup on %1", {node.text()}),
                                   node, stopBackupsCommand()));
-    for (const NodeName &node : std::as_const(draft.nodes))
-        stopGuestsOutsideHa(draft, node);
+    for (const NodeName &node : std::as_const(draft.nodes)) {
+        if (draft.verb.onBattery)
+            draft.add(beginGuestShutdownSteps(guestsWithoutServiceOn(node, draft.snapshot)));
+        else
+            stopGuestsOutsideHa(draft, node);
+    }
     const QStringList services = stopHaGuests(draft, by);
-    draft.add(conditionStep(Message::tr("Check that no guest is running on either node"),
-                            "ls /var/run/qemu-server", 60s, noRunningGuestCondition(draft.nodes)));
+    draft.add(conditionStep(
+        Message::tr("Check that no guest is running on either node"), "ls /var/run/qemu-server",
+        draft.verb.onBattery ? longestGuestShutdown : 1min, noRunningGuestCondition(draft.nodes)));
     stopHaDaemons(draft, services);
     addRestoreServices(draft, by);
 }
@@ -149,9 +162,7 @@ ActionPlan planPveWholeCluster(const Verb &verb, const ClusterSnapshot &snapshot
     return planWholeCluster(
         verb, snapshot,
         {.stopGuests = stopPveGuests,
-         .startServices = {.program = u"systemctl"_s,
-                           .arguments = {u"start"_s, u"pve-ha-crm"_s, u"pve-ha-lrm"_s},
-                           .timeout = 5min},
+         .startServices = startCorosyncCommand({u"pve-ha-crm"_s, u"pve-ha-lrm"_s}),
          .releaseGuests = release,
          .statusCommand = "ha-manager status"});
 }

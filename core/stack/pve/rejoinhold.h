@@ -17,7 +17,4 @@ ExecStartPre=-/usr/bin/timeout 300 /bin/sh -c 'while test -e %1; do sleep 1; don
 ExecStartPre=-/bin/rm -f %1
 )")
                                 .arg(path);
-// A reload would abort the pending start of corosync, so it waits for that start to end.
-inline constexpr auto releaseScript
-    = R"(rm -f "$1" && systemctl start corosync && systemctl daemon-reload)";
 } // namespace Core::RejoinHold

@@ -4,6 +4,7 @@
 
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/guest/guestverbs.h"
+#include "core/action/node/guestshutdown.h"
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/nodesteps.h"
 #include "core/action/node/resyncstep.h"
@@ -12,6 +13,7 @@
 #include "core/action/steps/memberconditions.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/model/facts/membership.h"
+#include "core/model/prediction/clusterkind.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/servicesteps.h"
@@ -34,14 +36,19 @@ struct BothDraft : PlanDraft {
 
 // ---- stop
 
-// Merges the plan for one guest. A blocker in it blocks the whole plan.
-void mergeGuestPlan(BothDraft &draft, const GuestView &guest)
+bool isStoppedByRgmanager(const GuestView &guest)
 {
-    const bool managed = guest.service.has_value() && guest.service->state != ServiceState::Disabled
+    return guest.service.has_value() && guest.service->state != ServiceState::Disabled
         && guest.service->state != ServiceState::Failed;
+}
+
+// Plans the stop of one guest. A blocker in that plan blocks the whole plan.
+std::vector<Step> guestStopSteps(BothDraft &draft, const GuestView &guest)
+{
+    const bool managed = isStoppedByRgmanager(guest);
     if (guest.hosts.isEmpty()
         && (!managed || confirmedOffNodes(draft.snapshot).contains(guest.home)))
-        return;
+        return {};
     if (managed && !guest.hosts.isEmpty())
         noteForcedStop(draft.plan, draft.snapshot);
     const VerbKind kind = managed ? VerbKind::DisableService : VerbKind::ShutdownGuest;
@@ -51,7 +58,51 @@ void mergeGuestPlan(BothDraft &draft, const GuestView &guest)
         if (finding.severity == Severity::Blocker)
             addFinding(draft.plan, finding);
     }
-    draft.add(stopping.steps);
+    return stopping.steps;
+}
+
+// Replaces `singleSteps`, which disable one service each. rgmanager has a thread per service.
+Step disableTogetherStep(const QStringList &services, const std::vector<Step> &singleSteps)
+{
+    constexpr auto script = R"(pids= status=0
+for service; do clusvcadm -d "$service" & pids="$pids $!"; done
+for pid in $pids; do wait "$pid" || status=$?; done
+exit $status)";
+    const StepInfo &single = singleSteps.front().info;
+    Command command = shellCommand(script, services);
+    command.shownAs = QStringLiteral("clusvcadm -d SERVICE & # ") + services.join(u' ');
+    command.timeout = single.timeout;
+    Step step = commandStep({.title = Message::tr("Stop and disable %1 through rgmanager",
+                                                  {services.join(QStringLiteral(", "))}),
+                             .timeout = single.timeout,
+                             .pointOfNoReturn = true},
+                            single.effect.node, command);
+    step.verify = [singleSteps](Shell &shell) {
+        Expected<void> stopped;
+        for (const Step &singleStep : singleSteps)
+            stopped = stopped.and_then([&] { return singleStep.verify(shell); });
+        return stopped;
+    };
+    return step;
+}
+
+void stopGuestsTogether(BothDraft &draft, const QList<GuestView> &guests)
+{
+    QList<GuestView> outsideHa;
+    QStringList services;
+    std::vector<Step> serviceSteps;
+    for (const GuestView &guest : guests) {
+        std::vector<Step> steps = guestStopSteps(draft, guest);
+        if (!isStoppedByRgmanager(guest)) {
+            outsideHa << guest;
+        } else if (!steps.empty()) {
+            services << kindOf(draft.snapshot).serviceName(guest.id);
+            append(serviceSteps, std::move(steps));
+        }
+    }
+    draft.add(beginGuestShutdownSteps(outsideHa));
+    if (!services.isEmpty())
+        draft.add(disableTogetherStep(services, serviceSteps));
 }
 
 // Deactivates the volumes first, because an active one holds the device open.
@@ -146,8 +197,12 @@ void planStopBoth(BothDraft &draft)
     if (draft.plan.blocked())
         return;
     QList<GuestView> stopping = guestsOf(draft.snapshot);
-    for (const GuestView &guest : std::as_const(stopping))
-        mergeGuestPlan(draft, guest);
+    if (draft.verb.onBattery) {
+        stopGuestsTogether(draft, stopping);
+    } else {
+        for (const GuestView &guest : std::as_const(stopping))
+            draft.add(guestStopSteps(draft, guest));
+    }
     stopping.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
     addFinding(draft.plan, Severity::Warning, "guests.all",
                message(QT_TRANSLATE_N_NOOP("Core",
@@ -161,7 +216,8 @@ void planStopBoth(BothDraft &draft)
     if (draft.plan.blocked())
         return;
     draft.add(conditionStep(Message::tr("Check that no guest is running on either node"),
-                            "ls /var/run/qemu-server", 60s,
+                            "ls /var/run/qemu-server",
+                            draft.verb.onBattery ? longestGuestShutdown : 1min,
                             noRunningGuestCondition(draft.running())));
     addDemotionSteps(draft);
     addShutdownOfNodes(draft);

@@ -99,10 +99,10 @@ Step restoreStep(const RescueTarget &target)
 // The pmxcfs that was started by hand holds the mount point and the lock until it has exited.
 Command normalModeCommand(const QString &committed)
 {
-    return shellCommand(
-        "killall pmxcfs; i=0; while [ -e \"$1\" ] && [ $i -lt 20 ]; do sleep 1; i=$((i+1)); done; "
-        "service pve-cluster start",
-        {committed});
+    constexpr auto script = R"(killall pmxcfs
+timeout 20 sh -c 'while [ -e "$0" ]; do sleep 1; done' "$1"
+service pve-cluster start)";
+    return shellCommand(script, {committed});
 }
 
 // In local mode, /etc/pve is writable without quorum, so a failure must not leave it there.

@@ -67,8 +67,7 @@ public:
               "UPID:n1:" + QByteArray::number(QCoreApplication::applicationPid(), 16)
                   + ":0:0:vzdump::");
         const QByteArray record = R"(cd "$BINOME_ROOT" && echo "${0##*/} $*" >>calls)";
-        for (const char *name :
-             {"shutdown", "poweroff", "pct", "pvesh", "lxc-stop", "ha-manager", "sync"})
+        for (const char *name : {"shutdown", "poweroff", "pct", "lxc-stop", "ha-manager", "sync"})
             command(QString::fromLatin1(name), record);
         command(u"vzdump"_s, record + " && rm -f var/run/vzdump.pid");
         command(u"systemctl"_s, record + " && sed -i s/stopped/freeze/ etc/pve/ha/manager_status");
@@ -157,6 +156,45 @@ private slots:
 
         QCOMPARE(node.call(u"start 0 0"_s), 0); // the shutdown hangs until the deadline
         QVERIFY(node.awaitCall("poweroff -f"));
+    }
+
+    void theTimerStopsAllGuestsAtTheSameTime_data()
+    {
+        QTest::addColumn<bool>("usesRgmanager");
+        QTest::newRow("Proxmox VE 9") << false;
+        QTest::newRow("Proxmox VE 3") << true;
+    }
+
+    void theTimerStopsAllGuestsAtTheSameTime()
+    {
+        QFETCH(bool, usesRgmanager);
+        const BatteryNode node;
+        if (usesRgmanager) {
+            QVERIFY(QDir(node.root() + u"/etc/pve/ha"_s).removeRecursively());
+            QVERIFY(QDir(node.root() + u"/run/systemd"_s).removeRecursively());
+            node.write(u"/etc/pve/cluster.conf"_s, R"(<pvevm autostart="1" vmid="200"/>)");
+        }
+        node.write(u"/var/run/qemu-server/20.pid"_s, "");
+        node.write(u"/var/run/qemu-server/21.pid"_s, "");
+        node.write(u"/etc/pve/qemu-server/21.conf"_s, "startup: order=1,down=400\n");
+        // No guest stops until all three have been asked.
+        for (const QString &tool : {u"qm"_s, u"lxc-stop"_s, u"service"_s})
+            node.command(tool, R"sh(cd "$BINOME_ROOT" && echo "asked $*" >>calls
+while [ "$(grep -c ^asked calls)" -lt 3 ]; do sleep 0.05; done)sh");
+        QCOMPARE(node.call(u"start 0 3600"_s), 0);
+        QVERIFY2(node.awaitCall("shutdown -h now"), node.calls().constData());
+        QVERIFY(node.calls().contains("shutdown 20 --timeout 180 --forceStop 1"));
+        QVERIFY(node.calls().contains("shutdown 21 --timeout 400 --forceStop 1"));
+        QVERIFY(!node.calls().contains("shutdown 200"));
+    }
+
+    void theNextBootStartsTheQdevice()
+    {
+        const BatteryNode node;
+        node.command(u"cibadmin"_s, "");
+        node.write(u"/etc/corosync/corosync.conf"_s, "quorum {\n device {\n  model: net\n }\n}\n");
+        QCOMPARE(node.call(u"resume pacemaker"_s), 0);
+        QVERIFY(node.calls().endsWith("start corosync-qdevice\nsystemctl start pacemaker\n"));
     }
 
     void theNextBootRestoresTheRequestedHaStates()

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/session/bmcaddress.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/pacemaker/pacemakerdrill.h"
 #include "core/stack/stacks.h"
 #include "tests/testmain.h"
@@ -107,7 +108,7 @@ void TstCorosyncNode::aHangingNodeIsFencedByItsBmc()
     EXPLAINED(!plan.blocked(), PvePair::planSummaryText(plan));
     QCOMPARE(previews(plan),
              QStringList({u"ipmi chassis power off"_s, u"ipmi chassis power on"_s,
-                          u"corosync-quorumtool -l"_s}));
+                          previewOf(startCorosyncCommand())}));
     QCOMPARE(plan.confirmation.expected, u"pve2"_s);
     EXPLAINED(PvePair::planSummaryText(plan).contains("guests.stop"),
               PvePair::planSummaryText(plan));

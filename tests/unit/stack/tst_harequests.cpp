@@ -3,6 +3,7 @@
 #include "core/stack/pve/harequests.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
+#include "tests/unit/slowclock.h"
 
 using namespace Core;
 using namespace Qt::StringLiterals;
@@ -123,6 +124,16 @@ private slots:
         QCOMPARE(node.execute(restoreHaServicesCommand()).output,
                  "ct:101 started\nvm:100 disabled\nvm:100 started\n");
         QVERIFY(!node.hasList());
+    }
+
+    void theWaitForAStopEndsByTheClock()
+    {
+        const HaNode node;
+        node.write(stoppedList, "vm:100\n");
+        node.write(u"/etc/pve/ha/manager_status"_s, R"({"vm:100":{"state":"request_stop"}})");
+        Testing::installSlowClock(node);
+        QCOMPARE(node.execute(restoreHaServicesCommand()).exitCode, 1);
+        QCOMPARE(Testing::slowClockSeconds(node), 180);
     }
 
     void nothingIsRestoredWithoutAStopList()

@@ -3,6 +3,7 @@
 #include "core/action/safety/safeguards.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/stack/corosync/corosyncrestart.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/probedpair.h"
@@ -110,7 +111,7 @@ private slots:
         node.activate("1500", "1400");
         node.activate("3000", "4000");
         QCOMPARE(node.problems("configuration."), u"configuration.restartPending:pve1"_s);
-        QVERIFY(commandsOf(node.restart()).contains(u"systemctl restart corosync"));
+        QVERIFY(commandsOf(node.restart()).contains(previewOf(restartCorosyncCommand())));
         QVERIFY(!node.restart().changes.guests.isEmpty());
         QCOMPARE(node.ProbedPair::output.count("c2VjcmV0"), 1); // only the current file has the key
         node.startDaemons("200\n");

@@ -61,6 +61,21 @@ private slots:
         QCOMPARE(plan.impact().harm, Harm::Down);
     }
 
+    void onBatteryNothingIsAwaitedUntilAllGuestsWereAskedToStop()
+    {
+        PvePair pair;
+        pair.running[0] += "102\n";
+        pair.running[1] += "103\n";
+        const ActionPlan plan = planVerb(
+            {.kind = VerbKind::StopBoth, .node = pve1, .onBattery = true}, pair.snapshot());
+        QCOMPARE(stepTitles(plan).mid(2, 5),
+                 (QStringList{u"Ask the guests of pve1 that are not under HA to shut down"_s,
+                              u"Ask the guests of pve2 that are not under HA to shut down"_s,
+                              u"Ask the HA manager to stop its guests"_s,
+                              u"Wait until the HA guests have stopped"_s,
+                              u"Check that no guest is running on either node"_s}));
+    }
+
     void aDisarmedManagerBlocksTheStop()
     {
         PvePair pair;
