@@ -91,7 +91,7 @@ void mergeDrainFindings(ActionPlan &plan, const ActionPlan &drain)
     // These check results are already covered by the update's own tables and steps.
     static const QStringList covered{u"node.alone"_s, u"node.stays"_s, u"impact.moved"_s,
                                      u"impact.stopped"_s};
-    static const QStringList fatal{u"node.pinned"_s, u"node.media"_s, u"impact.unknown"_s};
+    static const QStringList fatal{u"node.pinned"_s, u"impact.unknown"_s};
     for (Finding finding : drain.findings) {
         if (finding.severity == Severity::Error || fatal.contains(finding.id))
             finding.severity = Severity::Blocker;
