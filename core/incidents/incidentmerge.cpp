@@ -250,6 +250,12 @@ void keepReplicaTimes(IncidentRecord &logged, const IncidentRecord &known)
     noteReplicaRestarts(logged);
 }
 
+IncidentRecord withLoggedEnd(IncidentRecord known, const IncidentRecord &logged)
+{
+    clearUnknownEnd(known);
+    return withMissingFields(known, logged);
+}
+
 // A later reading of the logs corrects an earlier one, unless the logs were rotated in between.
 IncidentRecord withNewerLogRecord(const IncidentRecord &known, IncidentRecord logged)
 {
@@ -258,8 +264,9 @@ IncidentRecord withNewerLogRecord(const IncidentRecord &known, IncidentRecord lo
     const bool hasNewOutages = logged.outages.size() > known.outages.size();
     const bool isLessComplete = !logged.until.isValid()
         || logged.timeline.size() < known.timeline.size() - excerpts.size();
+    const bool addsEnd = hasUnknownEnd(known) && logged.until.isValid() && !hasUnknownEnd(logged);
     if (known.until.isValid() && !hasNewOutages && isLessComplete)
-        return known;
+        return addsEnd ? withLoggedEnd(known, logged) : known;
     addAnnotations(logged, known);
     logged.guestNames.insert(known.guestNames); // a guest may have been deleted since
     keepReplicaTimes(logged, known);

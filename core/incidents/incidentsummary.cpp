@@ -128,6 +128,15 @@ bool hasUnknownEnd(const IncidentRecord &record)
     });
 }
 
+void clearUnknownEnd(IncidentRecord &record)
+{
+    const QString unlogged = codeOf(unloggedEndEntry({}).text);
+    record.timeline.removeIf([&unlogged](const TimelineEntry &entry) {
+        return isUnobservedEnd(entry) || codeOf(entry.text) == unlogged;
+    });
+    record.until = {};
+}
+
 TimelineEntry monitoringStoppedEntry(const QDateTime &at)
 {
     return {.at = at, .text = Message::tr("Monitoring stopped")};

@@ -19,6 +19,7 @@ bool isUnobservedEnd(const TimelineEntry &entry);
 TimelineEntry unloggedEndEntry(const QDateTime &lastLine);
 // Whether `until` is only the last sign of the incident, so that its duration is unknown.
 bool hasUnknownEnd(const IncidentRecord &record);
+void clearUnknownEnd(IncidentRecord &record); // removes `until` and its placeholder entry
 TimelineEntry monitoringStoppedEntry(const QDateTime &at);
 bool wasMonitoringInterrupted(const IncidentRecord &record);
 // The summary as an entry of the event log.

@@ -83,6 +83,23 @@ private slots:
         QVERIFY(std::ranges::none_of(completed.timeline, isUnobservedEnd));
     }
 
+    void aLaterReadingOfTheLogsReplacesAnUnknownEnd()
+    {
+        IncidentRecord logged = IncidentSample::nodeFailure("a", 1, -1, IncidentOrigin::Logs);
+        logged.type = IncidentType::ReplicationLost;
+        logged.outages.clear();
+        TrackedCluster repaired(proven(), 300);
+        repaired.store().merge({logged});
+        repaired.show(proven());
+        QVERIFY(hasUnknownEnd(repaired.latest()));
+
+        logged.until = at(190);
+        repaired.store().merge({logged});
+        repaired.show(proven());
+        QCOMPARE(repaired.latest().until, at(190));
+        QVERIFY(std::ranges::none_of(repaired.latest().timeline, isUnobservedEnd));
+    }
+
     void repeatedRestartsLeaveOneEntryInTheTimeline()
     {
         const QTemporaryDir folder;
