@@ -5,6 +5,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/model/health/divergence.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/model/prediction/clusterkind.h"
 
 // Connect and disconnect.
@@ -86,6 +87,12 @@ bool policyDiscards(const DrbdDraft &draft)
 // Rule 13: a guest may later start on the stale side as if it were current.
 void checkStaleRestart(DrbdDraft &draft)
 {
+    if (peerFencingOf(draft.name(), draft.snapshot) == PeerFencing::Constraint)
+        return draft.warn("drbd.stale",
+                          Message::tr("Only one copy will stay up to date. Guests that use %1 "
+                                      "cannot fail over until it has resynced",
+                                      {draft.name().text()}),
+                          "rule 13");
     if (!draft.use.guestsKnown) {
         draft.warn(
             "drbd.stale",

@@ -3,9 +3,11 @@
 #include "core/action/drbd/drbdplanrole.h"
 
 #include "core/action/steps/guestplan.h"
-#include "core/model/health/divergence.h"
 #include "core/model/health/policyoutcome.h"
+#include "core/model/health/replication.h"
 #include "core/model/prediction/clusterkind.h"
+
+#include <algorithm>
 
 // Primary, Secondary and invalidate.
 namespace Core
@@ -70,14 +72,10 @@ void checkDualPrimary(DrbdDraft &draft)
 
 bool peerHasNewerData(const DrbdDraft &draft)
 {
-    for (const Apart &apart : disconnectedResources(draft.snapshot)) {
-        if (!draft.has(apart.volume) || apart.sides.size() != 2)
-            continue;
-        const bool first = apart.sides.firstKey() == draft.node();
-        if (apart.dataAncestry == (first ? Ancestry::SecondIsNewer : Ancestry::FirstIsNewer))
-            return true;
-    }
-    return false;
+    return std::ranges::any_of(
+        replicationOf(draft.snapshot), [&draft](const ReplicationView &view) {
+            return draft.has(view.name) && view.copies.isOlderOn(draft.node());
+        });
 }
 
 // Without a connection a second writer would go unnoticed.

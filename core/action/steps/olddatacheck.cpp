@@ -28,6 +28,7 @@ enum class DataAvailability : quint8 {
     Everything,
     OverNetwork, // missing blocks are read from the peer
     Older, // the other side has newer data
+    Banned, // older, and a constraint of DRBD's fence-peer handler prevents the start
     PerhapsOlder, // unknown whether the other side has newer data
     NoCopy, // DRBD refuses access
 };
@@ -81,6 +82,7 @@ bool failedWhileConnected(const NodeName &node, const ReplicationView &view,
     });
 }
 
+// Neither copy is newer as a whole, but a guest writes only to its own disks.
 DataAvailability availableDataWhileDisconnected(const GuestView &guest, const Side &here,
                                                 const Side &there)
 {
@@ -98,16 +100,22 @@ DataAvailability availableDataWhileDisconnected(const GuestView &guest, const Si
                                                      : DataAvailability::PerhapsOlder;
 }
 
-DataAvailability availableDataFor(const GuestView &guest, const Side &here, const Side &there)
+DataAvailability availableDataFor(const GuestView &guest, const Side &here, const Side &there,
+                                  const CopyComparison &copies)
 {
     const bool together = here.connected() && (there.connected() || !there.fresh);
     if (!here.fresh
         || (here.disk() != DiskState::UpToDate && here.peerDisk() != DiskState::UpToDate))
         return DataAvailability::NoCopy;
+    if (copies.isBannedOn(here.node))
+        return DataAvailability::Banned;
     if (here.disk() != DiskState::UpToDate)
         return DataAvailability::OverNetwork;
-    return together ? DataAvailability::Everything
-                    : availableDataWhileDisconnected(guest, here, there);
+    if (together || copies.isNewerOn(here.node))
+        return DataAvailability::Everything;
+    if (copies.isOlderOn(here.node))
+        return DataAvailability::Older;
+    return availableDataWhileDisconnected(guest, here, there);
 }
 
 // Returns the time at which the sides disconnected, as in "data of 2013-10-22 02:14". Includes the
@@ -157,6 +165,13 @@ void reportDataAvailability(ActionPlan &plan, DataAvailability found, const QStr
             QT_TRANSLATE_NOOP("Core", "No valid copy of %1 on %2 (%3): %4 would not start there"),
             {resource, here, word(start.here.fresh ? start.here.disk() : DiskState::DUnknown),
              names});
+    case DataAvailability::Banned:
+        return addCopyFinding(
+            Severity::Error, "copy.banned",
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "%1 cannot start on %2 until %3 has resynced. The current data is only on %4"),
+            {names, here, resource, there});
     case DataAvailability::PerhapsOlder:
         return addCopyFinding(
             Severity::Warning, "copy.unheard",
@@ -213,6 +228,35 @@ void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
     }
 }
 
+// Describes the copies of a resource that is not in sync, for a plan in which `leaving` goes down.
+Message copyOrderText(const ReplicationView &view, const NodeName &leaving)
+{
+    const CopyComparison &copies = view.copies;
+    const QList<Argument> names{view.name.text(), copies.newer.text(), copies.older.text()};
+    switch (copies.order) {
+    case CopyOrder::Unknown:
+        return Message::tr("%1 is disconnected, and it is unknown which copy is newer. Guests "
+                           "started on another node may use outdated data",
+                           names);
+    case CopyOrder::Same:
+        return Message::tr("%1 is disconnected. Neither copy has changed so far", names);
+    case CopyOrder::Diverged:
+        return Message::tr("%1 is disconnected. Each copy may have changes that the other lacks",
+                           names);
+    case CopyOrder::OneIsNewer:
+        break;
+    }
+    if (copies.isOlderOn(leaving))
+        return Message::tr("%1 is disconnected. The current data is only on %2", names);
+    if (copies.isOlderBanned)
+        return Message::tr("Guests that use %1 cannot start on %3 until it has resynced. The "
+                           "current data is only on %2",
+                           names);
+    return Message::tr("%1 is disconnected. Recent changes exist only on %2, so guests started "
+                       "on another node would use outdated data",
+                       names);
+}
+
 // A Primary can still write, so it counts as having changes.
 PolicySide policySideOf(const Side &side, Role role)
 {
@@ -238,20 +282,24 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
         for (const GuestView &guest : guests) {
             const DataAvailability availability = isCurrent
                 ? DataAvailability::Everything
-                : availableDataFor(guest, start.here, start.there);
+                : availableDataFor(guest, start.here, start.there, view.copies);
             if (use.guests.contains(guest.id))
                 found[availability] << guestName(guest);
             else if (!use.guestsKnown && availability != DataAvailability::Everything)
                 unplaced << guestName(guest);
             inUse = inUse
                 || ((availability == DataAvailability::Older
+                     || availability == DataAvailability::Banned
                      || availability == DataAvailability::NoCopy)
                     && guest.hosts.contains(start.there.node) && start.there.fresh
                     && start.there.state && start.there.state->role == Role::Primary);
         }
         for (auto entry = found.cbegin(); entry != found.cend(); ++entry)
             reportDataAvailability(plan, entry.key(), entry.value(), start, snapshot);
-        if (!unplaced.isEmpty() && inUse)
+        if (!unplaced.isEmpty() && view.copies.isBannedOn(node))
+            addFinding(plan, inUse ? Severity::Error : Severity::Warning, "copy.place",
+                       copyOrderText(view, start.there.node), rule, view.evidence);
+        else if (!unplaced.isEmpty() && inUse)
             addFinding(plan, Severity::Error, "copy.place",
                        Message::tr(
                            "%2 is in use on %3, and changes are not replicated to %4. If %1 is "
@@ -285,7 +333,7 @@ void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const Replic
 {
     const Side leaving = sideOn(node, view, snapshot);
     const Side staying = sideOn(peerOf(snapshot, node), view, snapshot);
-    if (!leaving.state || !staying.state || staying.connected()
+    if (!leaving.state || !staying.state || staying.connected() || view.copies.isOlderBanned
         || failedWhileConnected(node, view, snapshot))
         return;
     // The node returns as Secondary. Its peer may be promoted for the guests meanwhile.
@@ -324,17 +372,14 @@ void reportDisconnected(ActionPlan &plan, const NodeName &node, const Replicatio
         if (wouldRestartOnPeer(guest, node) && use.guests.contains(guest.id))
             restarted << guestName(guest);
     }
+    if (restarted.isEmpty() || view.copies.isOlderOn(node) || view.copies.isOlderBanned)
+        return warn(plan, "copy.apart", copyOrderText(view, node), rule, view.evidence);
     const QList<Argument> args{view.name.text(), node.text(), restarted.join(QStringLiteral(", ")),
                                dataAgeText(view, snapshot), kindOf(snapshot).words().haManager};
     warn(plan, "copy.apart",
-         restarted.isEmpty()
-             ? Message::tr("%1 is disconnected. Recent changes exist only on %2, so guests started "
-                           "on another node would use outdated data",
-                           args)
-             : Message::tr(
-                 "%1 is disconnected. Without %2, %5 would start %3 on another node with %4", args),
+         Message::tr("%1 is disconnected. Without %2, %5 would start %3 on another node with %4",
+                     args),
          rule, view.evidence);
-    if (!restarted.isEmpty())
-        reportHowToKeepGuestStopped(plan, snapshot);
+    reportHowToKeepGuestStopped(plan, snapshot);
 }
 } // namespace Core

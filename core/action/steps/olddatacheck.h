@@ -12,7 +12,7 @@ namespace Core
 // reachable, since the sides can be connected. Otherwise it is an error, which an administrator may
 // override with a reason. An unknown state is a warning, or an error if a guest with unknown disks
 // leaves the node on which such a resource is Primary. A stopped guest whose saved copy awaits a
-// decision is a blocker.
+// decision is a blocker. A start that DRBD's constraint prevents is an error: the guest stays down.
 void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
                    const ClusterSnapshot &snapshot);
 
@@ -23,8 +23,9 @@ void warnOfBootWithoutCopy(ActionPlan &plan, const NodeName &node, const Cluster
 void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
                             const ClusterSnapshot &snapshot);
 
-// `node` goes down while the resource is disconnected. Warns and names its HA guests, which would
-// restart elsewhere. Adds nothing if the node died while its copy was connected.
+// `node` goes down while the resource is disconnected. Says which copy is newer, and names the HA
+// guests that would restart on old data. Adds nothing if the node died while its copy was
+// connected.
 void reportDisconnected(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
                         const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -7,6 +7,7 @@
 #include "core/action/steps/olddatacheck.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/model/health/health.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
@@ -24,11 +25,6 @@ DiskState peerDisk(const DrbdResource &side)
     return side.peers.isEmpty() ? DiskState::Unknown : side.peers.first().disk;
 }
 
-bool isPeerConnected(const DrbdResource &side)
-{
-    return !side.peers.isEmpty() && side.peers.first().connection == DrbdConnection::Connected;
-}
-
 // Classifies the node's copy against its peer's. Each side's report of its own disk is preferred.
 Copy classifyReplicaOn(const NodeName &node, const ReplicationView &view)
 {
@@ -42,11 +38,12 @@ Copy classifyReplicaOn(const NodeName &node, const ReplicationView &view)
         return Copy::NotKnown;
     const DiskState here = localSide != view.sides.cend() ? localSide->disk : peerDisk(*other);
     const DiskState there = other ? other->disk : peerDisk(*localSide);
+    if (here == DiskState::UpToDate && view.copies.isOlderOn(node))
+        return Copy::Apart;
     if (there != DiskState::UpToDate)
         return here == DiskState::UpToDate || localSide == view.sides.cend() ? Copy::Only
                                                                              : Copy::Safe;
-    return (other ? isPeerConnected(*other) : isPeerConnected(*localSide)) ? Copy::Safe
-                                                                           : Copy::Apart;
+    return isConnected(connectionOf(other ? *other : *localSide)) ? Copy::Safe : Copy::Apart;
 }
 } // namespace
 
@@ -210,6 +207,10 @@ void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
     expectLoss(plan, lost);
     reportStopping(plan, "guests.lost", stopWithoutFailoverText(snapshot), node, lost);
     reportStopping(plan, "guests.stop", stopAndRestartText(snapshot), node, recovered);
+    const Message pause
+        = survivorPauseText(node, guestsOf(snapshot), replicationOf(snapshot), snapshot);
+    if (!pause.isEmpty())
+        warn(plan, "guests.paused", pause, "rule 14");
 }
 
 void expectStuckFencing(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)

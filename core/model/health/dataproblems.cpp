@@ -5,6 +5,8 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/guests.h"
+#include "core/model/facts/resourceuse.h"
 #include "core/model/health/diskproblems.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
@@ -82,7 +84,7 @@ ProblemKind drbdProblemKind(const ReplicationView &view, const Apart *apart)
 {
     if (apart && apart->kind == DisconnectCause::SplitBrain)
         return ProblemKind::SplitBrain;
-    if (apart && isWrittenOnBothSides(*apart))
+    if (apart && view.copies.order == CopyOrder::Diverged && isWrittenOnBothSides(*apart))
         return ProblemKind::Diverging;
     if (hasLostDisk(view))
         return ProblemKind::DiskLost;
@@ -124,9 +126,40 @@ void addDrbdAdvice(Problem &problem, const Problems &all, bool linkDown)
                           "writes on that node will be lost during the repair");
     } else if (problem.kind == ProblemKind::DiskLost) {
         problem.nextStep = Message::tr("Replace the disk, then attach it");
-    } else if (problem.kind == ProblemKind::ReplicationInterrupted) {
-        problem.nextStep = Message::tr("Check the replication link, then connect the resource");
     }
+}
+
+// The guests that use the resource, or the resource itself if none is known.
+Argument dataOwnerNames(const ReplicationView &view, const ClusterSnapshot &snapshot)
+{
+    QStringList names;
+    for (const int id : resourceUseOf(snapshot, view.name, view.minor).guests) {
+        if (const std::optional<GuestView> guest = guestWithId(id, snapshot))
+            names << shortGuestName(id, guest->name);
+    }
+    return shortList(names.isEmpty() ? QStringList{view.name.text()} : names);
+}
+
+void addInterruptionAdvice(Problem &problem, const ReplicationView &view, const Apart &apart,
+                           const ClusterSnapshot &snapshot)
+{
+    const CopyComparison &copies = view.copies;
+    const bool needsOnlyLink = apart.kind == DisconnectCause::NetworkDown && apart.sides.size() == 2
+        && (copies.order == CopyOrder::OneIsNewer || copies.order == CopyOrder::Same);
+    problem.nextStep = needsOnlyLink
+        ? Message::tr("Repair the replication link. DRBD then reconnects and resyncs automatically")
+        : Message::tr("Check the replication link, then connect the resource");
+    if (!copies.isOlderBanned || !apart.sides.contains(copies.older))
+        return;
+    const QList<Argument> names{dataOwnerNames(view, snapshot), copies.older.text(),
+                                copies.newer.text()};
+    problem.consequence = needsOnlyLink
+        ? Message::tr("repairing the link is enough; keep DRBD's constraint, which stops %1 from "
+                      "using the outdated copy on %2",
+                      names)
+        : Message::tr("the current data is on %3; keep DRBD's constraint, which stops %1 from "
+                      "using the outdated copy on %2",
+                      names);
 }
 
 // Also names the other resources in the same state, so that none is hidden.
@@ -161,6 +194,8 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
                                              VerdictKind::Data, resourceVerdict(view));
         if (problem.kind == ProblemKind::SplitBrain || problem.kind == ProblemKind::Diverging)
             problem.state = VerdictState::Bad;
+        if (apart && problem.kind == ProblemKind::ReplicationInterrupted)
+            addInterruptionAdvice(problem, view, *apart, snapshot);
         problem.resource = apart ? apart->resource : view.name;
         problem.isPassing
             = problem.kind == ProblemKind::Resync && !(view.sync && view.sync->stalled);

@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/divergence.h"
+#include "core/model/health/newercopy.h"
 
 #include <QHash>
 
@@ -92,17 +93,6 @@ bool isUpToDate(const Side &side)
     return side.resource->disk == DiskState::UpToDate;
 }
 
-// An interrupted resync resumes by itself, and both sides then count the same blocks as out of
-// sync, so this is not divergence. The same applies after a verification.
-bool haveDiverged(const Apart &apart, const Side &a, const Side &b)
-{
-    if (a.resource->disk == DiskState::Inconsistent || b.resource->disk == DiskState::Inconsistent)
-        return false;
-    return apart.kind == DisconnectCause::SplitBrain
-        || (isUpToDate(a) && isUpToDate(b) && apart.sides.value(a.node).wasPrimary
-            && apart.sides.value(b.node).wasPrimary);
-}
-
 void assessDiverged(ReplicationView &view, const Side &a, const Side &b)
 {
     if (a.outOfSync().value > 0 && b.outOfSync().value > 0)
@@ -116,37 +106,29 @@ void assessDiverged(ReplicationView &view, const Side &a, const Side &b)
                 "Core", "link lost in dual-primary: the nodes will not reconnect automatically"));
 }
 
-// Returns the disconnected side that has the older copy, or null if that cannot be determined.
-const Side *findOlderSide(const Side &a, const Side &b)
-{
-    if (isUpToDate(a) != isUpToDate(b))
-        return isUpToDate(a) ? &b : &a;
-    const bool onlyOneSideChanged = (a.outOfSync().value > 0) != (b.outOfSync().value > 0);
-    if (onlyOneSideChanged)
-        return a.outOfSync().value > 0 ? &b : &a;
-    if (isPrimarySide(a) != isPrimarySide(b) && a.outOfSync().value > 0)
-        return isPrimarySide(a) ? &b : &a;
-    return nullptr;
-}
-
 void assessDisconnected(ReplicationView &view, const Side &a, const Side &b, const Apart &apart)
 {
-    if (haveDiverged(apart, a, b)) {
+    if (view.copies.order == CopyOrder::Diverged) {
         assessDiverged(view, a, b);
         return;
     }
     const Bytes differs{std::max(a.outOfSync().value, b.outOfSync().value)};
-    const Side *older = differs.value > 0 ? findOlderSide(a, b) : nullptr;
-    if (older && isPrimarySide(*older) && older->resource->disk == DiskState::Inconsistent) {
+    const Side &older = view.copies.isOlderOn(a.node) ? a : b;
+    const bool isBehind = view.copies.isOlderOn(older.node) && differs.value > 0;
+    if (isBehind && isPrimarySide(older) && older.resource->disk == DiskState::Inconsistent) {
         setReplicationVerdict(
             view, VerdictState::Bad,
             QT_TRANSLATE_NOOP(
                 "Core", "%1 is Primary, but its copy is %2 behind and replication has stopped"),
-            {older->node.text(), differs});
-    } else if (older) {
+            {older.node.text(), differs});
+    } else if (view.copies.isOlderBanned && apart.kind == DisconnectCause::NetworkDown) {
+        setReplicationVerdict(view, VerdictState::Warning,
+                              QT_TRANSLATE_NOOP("Core", "link down, current data on %1"),
+                              {view.copies.newer.text()});
+    } else if (isBehind) {
         setReplicationVerdict(view, VerdictState::Warning,
                               QT_TRANSLATE_NOOP("Core", "%1 is %2 behind, not replicating"),
-                              {older->node.text(), differs});
+                              {older.node.text(), differs});
     } else if (differs.value > 0) {
         setReplicationVerdict(view, VerdictState::Warning,
                               QT_TRANSLATE_NOOP("Core", "%1 out of sync, not replicating"),
@@ -291,6 +273,7 @@ QList<ReplicationView> replicationOf(const ClusterSnapshot &snapshot)
             else
                 absent = node;
         }
+        view.copies = compareCopies(view, apart.value(view.name), snapshot);
         assessSides(view, fresh, absent, apart.value(view.name));
     }
     return views.values();

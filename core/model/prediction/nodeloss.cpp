@@ -4,6 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/isolatedvote.h"
 #include "core/model/prediction/timeline.h"
@@ -262,6 +263,10 @@ void NodeLoss::predictQuorumLoss(Prediction &prediction, const NodeName &lost,
 void NodeLoss::predictFailover(Prediction &prediction, const SurvivorChecks &checks,
                                const NodeName &survivingNode) const
 {
+    const Message pause
+        = survivorPauseText(checks.fencing.node, m_guests, m_takeover.replication(), m_snapshot);
+    if (!pause.isEmpty())
+        prediction.timeline << timelineEntry(VerdictState::Ok, "rule 14", pause.source, pause.args);
     prediction.timeline << checks.fencing;
     const auto restarts = [](const GuestFate &guest) { return !guest.to.isEmpty(); };
     if (std::ranges::any_of(prediction.guests, restarts))

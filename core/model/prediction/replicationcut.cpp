@@ -4,7 +4,7 @@
 
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
-#include "core/model/health/drbdpolicy.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/model/prediction/timeline.h"
 
 #include <QSet>
@@ -45,16 +45,10 @@ bool isPrimaryOnBoth(const ReplicationView &copy)
     });
 }
 
-bool fencesOnLinkLoss(const ReplicationView &copy, const ClusterSnapshot &snapshot)
+bool isPrimaryOnEither(const ReplicationView &copy)
 {
-    const std::vector<NodeFact<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
-    const ResourceName name(copy.name.text().section(u'/', 0, 0)); // without the volume
-    const auto fences = [&name](const NodeFact<DrbdConfig> &node) {
-        const DrbdResourceConfig *resource = resourceNamed(node.reported, name);
-        return resource && fencesPeer(*resource);
-    };
-    return isEitherSideConnected(copy) && isPrimaryOnBoth(copy)
-        && std::ranges::any_of(nodes, fences);
+    return std::ranges::any_of(copy.sides,
+                               [](const DrbdResource &side) { return side.role == Role::Primary; });
 }
 
 struct Copies {
@@ -128,21 +122,33 @@ QList<Consequence> predictReplicationLoss(const QList<GuestView> &guests,
     return lines;
 }
 
-// Both nodes call their handler, so either may win. The loser may be powered off, which also stops
-// guests on other resources.
+// Two Primaries both call their handler, so either may win. The loser may end up powered off, which
+// also stops guests on other resources.
 void predictReplicationCut(Prediction &prediction, const QList<GuestView> &guests,
                            const QList<ReplicationView> &copies, const Takeover &takeover,
                            const ClusterSnapshot &snapshot)
 {
     Copies fenced;
+    Copies raced;
+    Copies paused;
     QList<ReplicationView> unfenced;
     for (const ReplicationView &copy : copies) {
-        if (fencesOnLinkLoss(copy, snapshot))
+        const PeerFencing fencing
+            = isEitherSideConnected(copy) ? peerFencingOf(copy.name, snapshot) : PeerFencing::None;
+        if (fencing == PeerFencing::Constraint && isPrimaryOnBoth(copy))
+            raced.add(copy);
+        else if (fencing == PeerFencing::Constraint && isPrimaryOnEither(copy))
+            paused.add(copy);
+        else if (fencing == PeerFencing::OtherHandler && isPrimaryOnBoth(copy))
             fenced.add(copy);
         else
             unfenced << copy;
     }
     QList<Consequence> entries = predictReplicationLoss(guests, unfenced, takeover);
+    paused.appendTimelineEntry(entries, VerdictState::Ok, "rule 16",
+                               QT_TRANSLATE_NOOP("Core",
+                                                 "writes to %1 pause, then continue on one copy; "
+                                                 "no failover until the link is restored"));
     // If it is unknown which guests write, the data loss of the split brain is unknown too.
     if (firstWith(entries, &Consequence::state, VerdictState::Unknown))
         entries.removeIf(isLosslessSplitBrain);
@@ -150,15 +156,22 @@ void predictReplicationCut(Prediction &prediction, const QList<GuestView> &guest
     prediction.designRisk = std::ranges::all_of(prediction.timeline, [](const Consequence &entry) {
         return entry.state == VerdictState::Ok || isLosslessSplitBrain(entry);
     });
-    if (fenced.names.isEmpty())
+    if (fenced.names.isEmpty() && raced.names.isEmpty())
         return;
+    raced.appendTimelineEntry(
+        prediction.timeline, VerdictState::Warning, "rule 14",
+        QT_TRANSLATE_NOOP("Core",
+                          "writes to %1 pause while the nodes race to stay Primary; Pacemaker "
+                          "demotes the loser, and fences it only if its guest cannot be stopped"));
     fenced.appendTimelineEntry(
         prediction.timeline, VerdictState::Warning, "rule 14",
         QT_TRANSLATE_NOOP("Core",
                           "DRBD suspends writes to %1 until one node has fenced the other; "
                           "the guests of the fenced node are interrupted"));
+    const char *const outcome = fenced.names.isEmpty()
+        ? QT_TRANSLATE_NOOP("Core", "no restart, unless the guest's node loses the race")
+        : QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted");
     for (GuestFate &fate : prediction.guests)
-        setGuestOutcome(fate, Fate::Unknown, "rule 14",
-                        QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));
+        setGuestOutcome(fate, Fate::Unknown, "rule 14", outcome);
 }
 } // namespace Core

@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/divergence.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/memorycheck.h"
@@ -77,6 +78,13 @@ void checkDrbdQuorum(GuestFate &fate, const Machine &machine, const DrbdResource
     if (left < needed)
         worsenOutcome(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "%1 loses its DRBD quorum on %2"), names);
+}
+
+bool mayUseResource(const GuestView &guest, const ReplicationView &copy,
+                    const ClusterSnapshot &snapshot)
+{
+    const ResourceUse use = resourceUseOf(snapshot, copy.name, copy.minor);
+    return !use.guestsKnown || use.guests.contains(guest.id);
 }
 } // namespace
 
@@ -172,6 +180,15 @@ void Takeover::checkDrbdReplica(GuestFate &fate, const ReplicationView &copy, co
             QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: no guest can start from it"),
             {name, word(side->role), to.text()});
     checkDrbdQuorum(fate, machine, *side);
+    if (copy.copies.isNewerOn(to) && !apart)
+        return;
+    if (copy.copies.isBannedOn(to)
+        || (apart && peerFencingOf(copy.name, m_snapshot) == PeerFencing::Constraint))
+        return worsenOutcome(
+            fate, Fate::StaysDown, "rule 13",
+            QT_TRANSLATE_NOOP(
+                "Core", "DRBD's constraint prevents a start on the outdated copy of %1 on %2"),
+            {name, to.text()});
     const DrbdConnection connection = connectionOf(*side);
     const QDateTime since = m_apartSince.value(copy.name);
     if (!isConnected(connection) && since.isValid())
@@ -295,8 +312,12 @@ GuestFate Takeover::checkAllReplicasOn(const NodeName &to, const GuestView &gues
 {
     GuestFate fate
         = restartOutcome(guest, Message::tr("restart on %1 with current data", {to.text()}));
-    for (const ReplicationView &copy : m_copies)
-        checkDrbdReplica(fate, copy, to, apart);
+    for (const ReplicationView &copy : m_copies) {
+        GuestFate checked = fate;
+        checkDrbdReplica(checked, copy, to, apart);
+        if (checked.fate == fate.fate || mayUseResource(guest, copy, m_snapshot))
+            fate = checked;
+    }
     return fate;
 }
 
@@ -349,10 +370,9 @@ std::optional<Consequence> Takeover::unreplicatedDataEntry(const NodeName &lost,
         if (gone == copy.sides.cend() || left == copy.sides.cend()
             || gone->disk != DiskState::UpToDate)
             continue;
-        const bool ahead = !isConnected(connectionOf(*gone))
-            && (gone->role == Role::Primary
-                || gone->counters.outOfSync.value_or(Bytes()).value > 0);
-        if (ahead || left->disk != DiskState::UpToDate)
+        const bool mayBeAhead = !isConnected(connectionOf(*gone))
+            && copy.copies.order != CopyOrder::Same && !copy.copies.isNewerOn(to);
+        if (mayBeAhead || left->disk != DiskState::UpToDate)
             return Consequence{
                 VerdictState::Warning,
                 Message::tr("%1 has no current copy of %2", {to.text(), copy.name.text()}),

@@ -18,7 +18,7 @@ public:
     // Checks the disks in the guest's configuration. `apart` means that replication stopped some
     // time before the failure.
     GuestFate checkDisksOn(const NodeName &to, const GuestView &guest, bool apart) const;
-    // For a guest whose disks are unknown: it may depend on any DRBD resource.
+    // Checks every DRBD resource that the guest uses or may use.
     GuestFate checkAllReplicasOn(const NodeName &to, const GuestView &guest, bool apart) const;
     // Checks the guest's bridges and passed-through devices.
     GuestFate checkNetworksOn(const NodeName &to, const GuestView &guest) const;

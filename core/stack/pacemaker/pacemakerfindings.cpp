@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/vm.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
 
 #include <QSet>
@@ -162,6 +163,17 @@ void addManualFencings(FindingCollector &findings, const PacemakerStatus &status
                          {event.target.text()});
     }
 }
+
+void addFenceHandlerBan(FindingCollector &findings, const PacemakerBan &ban)
+{
+    Finding &finding = findings.add(
+        "pacemaker.drbdfence", Severity::Warning,
+        QT_TRANSLATE_NOOP("Core",
+                          "DRBD's fence-peer handler forbids promoting %1 on %2 (constraint %3)"),
+        {ban.resource, ban.node.text(), ban.id});
+    finding.reason = Message::tr("Keep this constraint until both copies are in sync. DRBD's "
+                                 "unfence handler then removes it");
+}
 } // namespace
 
 QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRef &evidence,
@@ -174,12 +186,8 @@ QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRe
     addFailedResources(findings, status);
     addFailureRecordFindings(findings, status);
     for (const PacemakerBan &ban : status.bans) {
-        if (ban.id.startsWith(u"drbd-fence-by-handler"))
-            findings.add(
-                "pacemaker.drbdfence", Severity::Warning,
-                QT_TRANSLATE_NOOP(
-                    "Core", "DRBD's fence-peer handler forbids promoting %1 on %2 (constraint %3)"),
-                {ban.resource, ban.node.text(), ban.id});
+        if (isFenceHandlerBan(ban))
+            addFenceHandlerBan(findings, ban);
         if (!ban.id.startsWith(u"cli-ban-"))
             continue;
         Finding &finding = findings.add(

@@ -4,6 +4,8 @@
 
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/resourceuse.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 
 #include <algorithm>
@@ -79,10 +81,24 @@ GuestFate placementOutcome(Fate fate, Message reason, const Scenario &scenario,
             .to = to};
 }
 
-Message notStartedReason(const QString &guest, const NodeName &to, const PacemakerStatus &status)
+bool hasFenceHandlerBan(const NodeName &node, const PacemakerStatus &status)
 {
+    return std::ranges::any_of(status.bans, [&node](const PacemakerBan &ban) {
+        return ban.node == node && isFenceHandlerBan(ban);
+    });
+}
+
+Message notStartedReason(const QString &guest, const NodeName &to, const PacemakerStatus &status,
+                         const ClusterSnapshot &snapshot)
+{
+    if (Message obstacle = outdatedCopyObstacleOn(to, guest, status, snapshot); !obstacle.isEmpty())
+        return obstacle;
     if (Message obstacle = placementObstacleOn(to, guest, status); !obstacle.isEmpty())
         return obstacle;
+    if (hasFenceHandlerBan(to, status))
+        return Message::tr("Pacemaker would not start it on %1; check its dependencies, but keep "
+                           "DRBD's constraint until both copies are in sync",
+                           {to.text()});
     if (status.promotableClones.contains(guest))
         return Message::tr(
             "Pacemaker would not promote it on %1; check its promotion score and constraints",
@@ -117,6 +133,27 @@ Message placementObstacleOn(const NodeName &node, const QString &name,
     return {};
 }
 
+Message outdatedCopyObstacleOn(const NodeName &node, const QString &name,
+                               const PacemakerStatus &status, const ClusterSnapshot &snapshot)
+{
+    if (!hasFenceHandlerBan(node, status))
+        return {};
+    const QList<PacemakerResource> members = resourcesNamed(name, status);
+    for (const ReplicationView &view : replicationOf(snapshot)) {
+        if (!view.copies.isBannedOn(node))
+            continue;
+        const QList<int> users = resourceUseOf(snapshot, view.name, view.minor).guests;
+        const auto usesCopy = [&users](const PacemakerResource &member) {
+            return users.contains(idFromGuestName(member.id));
+        };
+        if (std::ranges::any_of(members, usesCopy))
+            return Message::tr(
+                "the current data is only on %1; DRBD's constraint must stay until %2 has resynced",
+                {view.copies.newer.text(), node.text()});
+    }
+    return {};
+}
+
 GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
                            const ClusterSnapshot &snapshot)
 {
@@ -127,7 +164,9 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
                               QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
                               {QStringLiteral("Pacemaker")}, guest.evidence);
     if (!scenario.simulation) {
-        const Message obstacle = placementObstacleOn(to, name, *scenario.now);
+        Message obstacle = outdatedCopyObstacleOn(to, name, *scenario.now, snapshot);
+        if (obstacle.isEmpty())
+            obstacle = placementObstacleOn(to, name, *scenario.now);
         return obstacle.isEmpty()
             ? placementOutcome(Fate::Unknown, missingSimulationText(to, snapshot), scenario)
             : placementOutcome(Fate::StaysDown, obstacle, scenario);
@@ -135,8 +174,8 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
     QList<NodeName> hosts = hostsAfter(name, *scenario.simulation);
     hosts.removeAll(peerOf(snapshot, to)); // an unmanaged resource stays recorded on the lost node
     if (hosts.isEmpty())
-        return placementOutcome(Fate::StaysDown, notStartedReason(name, to, *scenario.now),
-                                scenario);
+        return placementOutcome(Fate::StaysDown,
+                                notStartedReason(name, to, *scenario.now, snapshot), scenario);
     return placementOutcome(Fate::Restarts, {}, scenario);
 }
 
@@ -206,8 +245,9 @@ std::optional<GuestFate> predictNetworkLoss(const GuestView &guest, const Cluste
     if (hosts.contains(host))
         return std::nullopt;
     if (hosts.isEmpty())
-        return placementOutcome(
-            Fate::StaysDown, notStartedReason(guest.name.text(), other, *scenario.now), scenario);
+        return placementOutcome(Fate::StaysDown,
+                                notStartedReason(guest.name.text(), other, *scenario.now, snapshot),
+                                scenario);
     return placementOutcome(
         Fate::Restarts,
         Message::tr("move to %1, which still has network connectivity", {other.text()}), scenario,

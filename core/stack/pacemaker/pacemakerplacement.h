@@ -21,4 +21,8 @@ std::optional<GuestFate> predictNetworkLoss(const GuestView &guest,
 // there is none.
 Message placementObstacleOn(const NodeName &node, const QString &name,
                             const PacemakerStatus &status);
+// Explains that DRBD's constraint keeps the resource or group off an outdated copy on the node.
+// Empty if it does not.
+Message outdatedCopyObstacleOn(const NodeName &node, const QString &name,
+                               const PacemakerStatus &status, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/drbdfencing.h"
+
+#include "core/base/shortlist.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/facts/resourceuse.h"
+#include "core/model/health/drbdpolicy.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace Core
+{
+namespace
+{
+constexpr auto handlerBanPrefix = "drbd-fence-by-handler-"_L1;
+
+ResourceName resourceOfVolume(const ResourceName &volume)
+{
+    return ResourceName(volume.text().section(u'/', 0, 0));
+}
+
+bool suspendsOnPeerLoss(const ReplicationView &view, const NodeName &node,
+                        const ClusterSnapshot &snapshot)
+{
+    const auto side = view.sides.constFind(node);
+    return side != view.sides.cend() && side->role == Role::Primary
+        && isConnected(connectionOf(*side))
+        && peerFencingOf(view.name, snapshot) != PeerFencing::None;
+}
+} // namespace
+
+PeerFencing peerFencingOf(const ResourceName &volume, const ClusterSnapshot &snapshot)
+{
+    for (const NodeFact<DrbdConfig> &node : reportsOfFact(snapshot, &Machine::drbdConfig)) {
+        const DrbdResourceConfig *resource = resourceNamed(node.reported, resourceOfVolume(volume));
+        if (!resource || !fencesPeer(*resource))
+            continue;
+        const DrbdSetting *handler = settingOf(*resource, u"handlers/fence-peer"_s);
+        return handler && handler->value.contains(u"crm-fence-peer") ? PeerFencing::Constraint
+                                                                     : PeerFencing::OtherHandler;
+    }
+    return PeerFencing::None;
+}
+
+bool isFenceHandlerBan(const PacemakerBan &ban)
+{
+    return ban.id.startsWith(handlerBanPrefix);
+}
+
+bool isBannedByFenceHandler(const ResourceName &volume, const NodeName &node,
+                            const ClusterSnapshot &snapshot)
+{
+    const auto matches = [&](const PacemakerBan &ban) {
+        if (ban.node != node || !isFenceHandlerBan(ban))
+            return false;
+        // The id is that of the constraint's rule, or of the constraint.
+        const QString prefix = handlerBanPrefix + resourceOfVolume(volume).text();
+        return ban.id == prefix + "-rule-"_L1 + ban.resource
+            || ban.id == prefix + u'-' + ban.resource;
+    };
+    return std::ranges::any_of(
+        reportsOfFact(snapshot, &Machine::pacemaker), [&](const NodeFact<PacemakerStatus> &status) {
+            // An isolated node cannot constrain its peer.
+            const bool isBinding = status.machine.name == node || status.reported.quorate == true;
+            return isBinding && std::ranges::any_of(status.reported.bans, matches);
+        });
+}
+
+Message survivorPauseText(const NodeName &lost, const QList<GuestView> &guests,
+                          const QList<ReplicationView> &replication,
+                          const ClusterSnapshot &snapshot)
+{
+    const NodeName survivor = peerOf(snapshot, lost);
+    QStringList resources;
+    QStringList paused;
+    bool areGuestsKnown = true;
+    for (const ReplicationView &view : replication) {
+        if (!suspendsOnPeerLoss(view, survivor, snapshot))
+            continue;
+        resources << view.name.text();
+        const ResourceUse use = resourceUseOf(snapshot, view.name, view.minor);
+        for (const GuestView &guest : guests) {
+            if (!guest.hosts.contains(survivor))
+                continue;
+            areGuestsKnown = areGuestsKnown && use.guestsKnown;
+            if (use.guests.contains(guest.id))
+                paused << shortGuestName(guest.id, guest.name);
+        }
+    }
+    if (!areGuestsKnown)
+        return Message::tr(
+            "DRBD pauses the disk I/O of any guest on %2 that uses %1, until %3 is confirmed down",
+            {shortList(resources), survivor.text(), lost.text()});
+    if (paused.isEmpty())
+        return {};
+    paused.removeDuplicates();
+    return Message::tr("DRBD pauses the disk I/O of %1 on %2 until %3 is confirmed down",
+                       {shortList(paused), survivor.text(), lost.text()});
+}
+} // namespace Core
