@@ -13,11 +13,14 @@
 #include "core/base/whendone.h"
 #include "core/ctl/console.h"
 #include "core/ctl/output/actionjson.h"
+#include "core/ctl/waitnotice.h"
 #include "core/model/facts/membership.h"
 #include "core/model/prediction/clusterkind.h"
 
 #include <QCoreApplication>
+#include <QLoggingCategory>
 #include <QPointer>
+#include <QScopeGuard>
 #include <QTimer>
 
 namespace Ctl
@@ -91,6 +94,8 @@ public:
         : m_name(profile.name), m_options(options), m_make(std::move(make)), m_command(commandName),
           m_cluster(profile, options.longestWait.value_or(actionWaitLimit), options.fencePaths)
     {
+        if (options.surveys)
+            m_wait.begin(Message::tr("Prepare the plan"));
         if (options.watcher)
             m_cluster.session().connectWatcher();
         connect(&m_cluster, &OneCluster::ready, this, [this] {
@@ -135,6 +140,7 @@ private:
     void completeAndShowPlan(const ActionPlan &draft, const Planner &planner)
     {
         completePlan(actions(), draft, this, [this, planner](const ActionPlan &plan) {
+            m_wait.end();
             m_plan = plan;
             if (const std::optional<int> ended = show(planner))
                 QCoreApplication::exit(*ended);
@@ -180,15 +186,23 @@ private:
     void follow(const ActionRunPtr &run)
     {
         m_run = run;
+        // Many actions reboot a node, and a step that needs a lost connection reports it itself.
+        QLoggingCategory::setFilterRules(QStringLiteral("binome.ssh.info=false"));
+        m_wait.begin(Message::tr("Repeat the pre-checks"));
+        connect(run.get(), &ActionRun::stepEnded, this, [this](int step) {
+            if (size_t(step) + 1 == m_plan.steps.size())
+                m_wait.begin(Message::tr("Verify the end state"));
+        });
         connect(run.get(), &ActionRun::stepBegan, this, [this](int step) {
-            printForUser(QStringLiteral("%1. %2\n")
-                             .arg(step + 1)
-                             .arg(rendered(m_run->plan().steps[size_t(step)].info.title)));
+            const Message &title = m_run->plan().steps[size_t(step)].info.title;
+            m_wait.begin(title);
+            printForUser(QStringLiteral("%1. %2\n").arg(step + 1).arg(rendered(title)));
             if (m_interrupted)
                 stop();
         });
         connect(run.get(), &ActionRun::progressed, this,
                 [this](int step, const StepProgress &progress) {
+                    m_wait.postpone();
                     // The end of an earlier step is printed with its number.
                     const QString which = step == m_run->step()
                         ? QStringLiteral("   ")
@@ -233,6 +247,7 @@ private:
 
     void end(const Outcome &outcome)
     {
+        m_wait.end();
         // Past the point of no return, the error message says so.
         if (outcome.kind != OutcomeKind::Cancelled || !outcome.error)
             printForUser(outcomeText(outcome) + u'\n');
@@ -287,6 +302,7 @@ private:
     EndState m_endState;
     QStringList m_notes;
     ActionRunPtr m_run;
+    WaitNotice m_wait;
     bool m_interrupted = false;
 };
 } // namespace
@@ -364,6 +380,7 @@ QString planText(const ActionPlan &plan, const EndState &end, const ClusterSnaps
 int runAction(const ClusterProfile &profile, const ActionOptions &options, MakePlanner make,
               const char *commandName)
 {
+    const auto restoreLog = qScopeGuard([] { QLoggingCategory::setFilterRules({}); });
     ActionCall call(profile, options, std::move(make), commandName);
     return QCoreApplication::exec();
 }

@@ -53,7 +53,7 @@ ActionOptions actionOptionsOf(const CommandLine &line)
     options.plan = line.has(planOption);
     options.yes = line.has(yesOption);
     options.json = line.has(jsonOption);
-    options.confirm = line.value(confirmOption);
+    options.confirm = line.values(confirmOption);
     options.reason = line.value(reasonOption).value_or(QString());
     options.cluster = line.operands().value(0);
     return options;
@@ -65,8 +65,9 @@ Expected<Approval> obtainApproval(const ActionPlan &plan, const ActionOptions &o
     if (!options.yes && plan.confirmation.reason && approval.reason.isEmpty())
         approval.reason = promptForLine(Message::tr("Reason for this action:"));
     std::optional<QString> typed;
-    if (plan.confirmation.kind == ConfirmationKind::TypeName)
-        typed = options.confirm;
+    if (plan.confirmation.kind == ConfirmationKind::TypeName && !options.confirm.isEmpty())
+        typed = options.confirm.contains(plan.confirmation.expected) ? plan.confirmation.expected
+                                                                     : options.confirm.last();
     if (!typed)
         typed = options.yes ? automaticConfirmation(plan) : promptForConfirmation(plan);
     if (typed) {
@@ -83,6 +84,11 @@ Expected<Approval> obtainApproval(const ActionPlan &plan, const ActionOptions &o
         return failure(ErrorKind::Refused,
                        Message::tr("This action leaves a service stopped, so --yes is not enough. "
                                    "Add --confirm \"%1\"",
+                                   {plan.confirmation.expected}));
+    if (!requiredConfirmation(plan).reason)
+        return failure(ErrorKind::Refused,
+                       Message::tr("This action requires a typed confirmation, so --yes is not "
+                                   "enough. Add --confirm \"%1\"",
                                    {plan.confirmation.expected}));
     return failure(ErrorKind::Refused,
                    Message::tr("This action overrides a cluster safeguard, so --yes is not enough. "

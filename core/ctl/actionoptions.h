@@ -16,7 +16,9 @@ inline constexpr Option confirmOption{
     "--confirm", "TEXT",
     QT_TRANSLATE_NOOP("Core",
                       "Give the confirmation text. Required with --yes if the plan overrides a "
-                      "safeguard or leaves another service stopped.")};
+                      "safeguard, overwrites data or leaves another service stopped. Repeat it for "
+                      "several plans."),
+    OptionKind::Repeatable};
 inline constexpr Option reasonOption{"--reason", "TEXT",
                                      QT_TRANSLATE_NOOP("Core", "Record this reason.")};
 // Returns `commandOptions`, followed by the options shared by all commands that run a plan.
@@ -26,11 +28,12 @@ struct ActionOptions {
     bool plan = false;
     bool yes = false;
     bool json = false; // one document on stdout, text on stderr
-    std::optional<QString> confirm;
+    QStringList confirm; // if any is given, each typed confirmation must be among them
     QString reason;
     QString cluster; // as the user named it, for the commands that a result suggests
     bool fencePaths = false; // test the fence paths first, as the plan depends on them
     bool watcher = false; // the plan runs on the watcher's machine
+    bool surveys = false; // planning takes long, so its progress is shown
     bool bypassesLock = false; // see Approval
     // If set, a local file that cannot be written is reported here, and does not stop the action.
     std::function<void(const Core::Message &)> onWriteFailure;

@@ -8,7 +8,9 @@
 #include "core/setup/clustersteps.h"
 #include "core/setup/hoststeps.h"
 #include "core/setup/networkstage.h"
+#include "core/setup/quorumsteps.h"
 #include "core/setup/serversstage.h"
+#include "core/setup/standbyjoin.h"
 
 #include <algorithm>
 
@@ -39,8 +41,11 @@ StageReport checkCluster(const SetupState &state)
 {
     StageReport report;
     const QList<NodeName> nodes = state.spec.nodeNames();
-    for (const NodeName &node : nodes)
+    for (const NodeName &node : nodes) {
         checkNotInAnotherCluster(state, node, report);
+        if (state.isPairUp() && isSurveyedInStandby(state, node))
+            report.warn("setup.cluster.standby", endStandbyAdvice(node));
+    }
     checkConfiguredPair(state, report);
     if (const std::optional<StageReport> running = runningPairReport(state, report))
         return *running;
@@ -62,6 +67,28 @@ bool hasResources(const SetupState &state)
     });
 }
 
+// A node without a certificate, or with a lost quorum server, is left to the Quorum server stage.
+void addQdeviceStart(const SetupState &state, ActionPlan &plan)
+{
+    const SetupSpec &spec = state.spec;
+    QList<NodeName> started;
+    for (const NodeName &node : spec.nodeNames()) {
+        const MachineSurvey &survey = state.of(node);
+        const CorosyncText conf(QString::fromUtf8(survey.corosyncConf));
+        if (conf.value(u"quorum.device.net.host").isEmpty() || !survey.has("qdevice-certificate"))
+            return;
+        const MachineSurvey &server = state.of(spec.quorumServer);
+        const bool isServed
+            = server.has("qnetd") && server.value("qnetd-ca") == survey.value("qdevice-ca");
+        if (!spec.quorumServer.isEmpty() && !isServed)
+            return;
+        if (!survey.quorum)
+            started << node;
+    }
+    if (!started.isEmpty())
+        plan.steps.push_back(enableQdeviceStep(spec, started, {}));
+}
+
 void planCluster(const StageRequest &request, ActionPlan &plan)
 {
     if (request.state.isPairUp())
@@ -69,8 +96,16 @@ void planCluster(const StageRequest &request, ActionPlan &plan)
     plan.title = Message::tr("Start the cluster on both nodes");
     plan.steps = limitUnattendedUpgradesSteps(request.state);
     append(plan.steps, createClusterSteps(request.state));
+    addQdeviceStart(request.state, plan);
+    plan.changes.othersUnpredicted = hasResources(request.state);
+    if (const NodeName joining = nodeJoiningInStandby(request.state); !joining.isEmpty()) {
+        plan.title = Message::tr("Join %1 in standby", {joining.text()});
+        warn(plan, "setup.cluster.standby", endStandbyAdvice(joining));
+        const MachineSurvey &peer = request.state.of(request.state.spec.peerOf(joining).name);
+        if (peer.crmMon && peer.quorum && peer.quorum->quorate)
+            return; // it already runs all that it can
+    }
     if (hasResources(request.state)) {
-        plan.changes.othersUnpredicted = true;
         warn(plan, "setup.cluster.starts",
              Message::tr("The cluster has resources. Pacemaker may start or move them."));
     }

@@ -5,6 +5,7 @@
 #include "core/action/configuration/nodeconffile.h"
 #include "core/setup/corosyncchange.h"
 #include "core/setup/setupsteps.h"
+#include "core/setup/standbyjoin.h"
 #include "core/setup/surveyscript.h"
 
 namespace Core
@@ -30,7 +31,7 @@ constexpr auto isResetScript = R"(! pidof corosync pacemakerd && ! ls /var/lib/p
 Step resetClusterConfigStep(const NodeName &node, Message title)
 {
     return stepWithStateTests(
-        {.title = std::move(title), .timeout = 3min}, {{node, visibleScript(resetScript)}},
+        {.title = std::move(title), .timeout = 5min}, {{node, visibleScript(resetScript)}},
         {{node, visibleScript(isResetScript),
           Message::tr("The cluster services on %1 did not stop.", {node.text()})}});
 }
@@ -74,7 +75,7 @@ Step startClusterServiceStep(const SetupSpec &spec, const QString &service, cons
         tests.append({node, visibleScript(readyScript), otherwise});
     }
     return stepWithStateTests(
-        {.title = Message::tr("Start %1 on both nodes", {service}), .timeout = 2min}, commands,
+        {.title = Message::tr("Start %1 on both nodes", {service}), .timeout = 5min}, commands,
         tests);
 }
 
@@ -109,6 +110,8 @@ std::vector<Step> createClusterSteps(const SetupState &state)
         startClusterServiceStep(spec, u"corosync"_s, twoMembersScript,
                                 Message::tr("The nodes do not see each other in corosync. Check "
                                             "that UDP ports 5405 to 5412 are open between them.")));
+    if (const NodeName blank = nodeJoiningInStandby(state); !blank.isEmpty())
+        append(steps, standbyBeforeJoinSteps(state, blank));
     steps.push_back(
         startClusterServiceStep(spec, u"pacemaker"_s, twoOnlineScript,
                                 Message::tr("Pacemaker does not show both nodes online. Check "

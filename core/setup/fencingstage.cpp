@@ -4,6 +4,7 @@
 
 #include "core/setup/fencingsteps.h"
 #include "core/setup/setupsteps.h"
+#include "core/setup/standbyjoin.h"
 #include "core/setup/surveyscript.h"
 
 #include <algorithm>
@@ -177,7 +178,7 @@ std::vector<Step> deviceSteps(const SetupState &state, const BmcPasswords &passw
     }
     for (const NodeName &node : nodes) {
         if (!isDeviceCurrent(state, node))
-            steps.push_back(createDeviceStep(state.spec, node));
+            steps.push_back(createDeviceStep(state, node));
     }
     if (!isFencingEnabled(state))
         steps.push_back(enableFencingStep(nodes[0]));
@@ -271,6 +272,16 @@ std::vector<Step> allFencingSteps(const SetupSpec &spec)
     append(steps, fenceTestSteps(spec, spec.nodes[0].name, {}));
     return steps;
 }
+
+StageConfirmations fenceTestConfirmations(const SetupState &state)
+{
+    StageConfirmations untested{.areFenceTests = true};
+    for (const SetupNode &node : state.spec.nodes) {
+        if (!hasPassedFenceTest(state, node))
+            untested.texts << node.name.text();
+    }
+    return untested;
+}
 } // namespace
 
 bool isSetupFenceDevice(const SetupState &state, const NodeName &victim)
@@ -287,8 +298,14 @@ void prepareFenceTest(const SetupState &state, const NodeName &victim, ActionPla
     plan.changes.nodes.insert(victim, NodeChange::Joins);
     warn(plan, "setup.fence.test",
          Message::tr("%1 will be powered off and on again, without a shutdown.", {name}));
-    if (const QStringList running = resourcesOn(surveyedPacemakerStatus(state), victim);
-        !running.isEmpty())
+    const QStringList running = resourcesOn(surveyedPacemakerStatus(state), victim);
+    const NodeName &peer = state.spec.peerOf(victim).name;
+    if (!running.isEmpty() && isSurveyedInStandby(state, peer))
+        block(plan, "setup.fence.busy",
+              Message::tr(
+                  "%1 is running resources, and %2 cannot take them over while it is in standby.",
+                  {name, peer.text()}));
+    else if (!running.isEmpty())
         block(plan, "setup.fence.busy",
               Message::tr("%1 is running resources: %2. Put it in standby first.",
                           {name, running.join(u", ")}));
@@ -313,6 +330,7 @@ Stage fencingStage()
             .check = checkFencing,
             .plan = planFencing,
             .undo = undoFencing,
-            .allSteps = allFencingSteps};
+            .allSteps = allFencingSteps,
+            .confirmations = fenceTestConfirmations};
 }
 } // namespace Core

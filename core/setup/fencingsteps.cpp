@@ -4,8 +4,10 @@
 
 #include "core/setup/reboot.h"
 #include "core/setup/setupsteps.h"
+#include "core/setup/standbyjoin.h"
 #include "core/setup/surveyscript.h"
 
+#include <QVersionNumber>
 #include <QXmlStreamWriter>
 
 #include <algorithm>
@@ -75,8 +77,18 @@ void writeElement(QXmlStreamWriter &xml, const QString &name,
         xml.writeAttribute(attribute, value);
 }
 
+// Since 2.1.2, Pacemaker accepts a delay per node, and logs an error whenever it reads a plain one.
+QString fenceDelayOf(const SetupState &state, const NodeName &victim)
+{
+    const QVersionNumber version
+        = QVersionNumber::fromString(state.of(victim).crmMon.value_or(PacemakerStatus()).version);
+    if (!version.isNull() && version < QVersionNumber(2, 1, 2))
+        return u"5s"_s;
+    return victim.text() + u":5s"_s;
+}
+
 // The constraint keeps the device's monitor on the node that will use it.
-QByteArray deviceXml(const SetupSpec &spec, const NodeName &victim)
+QByteArray deviceXml(const SetupState &state, const NodeName &victim)
 {
     const QString id = fenceDeviceOf(victim);
     QByteArray text;
@@ -88,7 +100,10 @@ QByteArray deviceXml(const SetupSpec &spec, const NodeName &victim)
     writeElement(xml, u"primitive"_s,
                  {{u"id"_s, id}, {u"class"_s, u"stonith"_s}, {u"type"_s, u"fence_ipmilan"_s}});
     writeElement(xml, u"instance_attributes"_s, {{u"id"_s, id + u"-settings"_s}});
-    const QMap<QString, QString> parameters = fenceParameters(spec, victim);
+    QMap<QString, QString> parameters = fenceParameters(state.spec, victim);
+    // If the nodes lose contact without a quorum server, the first node wins the fence race.
+    if (victim == state.spec.nodes[0].name)
+        parameters.insert(u"pcmk_delay_base"_s, fenceDelayOf(state, victim));
     for (const auto &[name, value] : parameters.asKeyValueRange()) {
         writeElement(xml, u"nvpair"_s,
                      {{u"id"_s, id + u'-' + name}, {u"name"_s, name}, {u"value"_s, value}});
@@ -113,6 +128,7 @@ QByteArray deviceXml(const SetupSpec &spec, const NodeName &victim)
     return text.trimmed();
 }
 
+constexpr auto listsDeviceScript = R"(stonith_admin --list "$1" | grep -Fx -e "$2" -e " $2")";
 constexpr auto canFenceScript = R"(stonith_admin --list "$1" | grep -Fx -e "$2" -e " $2" &&
 crm_resource --locate --resource "$2" | grep 'running on')";
 
@@ -129,15 +145,10 @@ constexpr auto isOnlineScript
 QMap<QString, QString> fenceParameters(const SetupSpec &spec, const NodeName &victim)
 {
     const SetupNode &node = spec.node(victim);
-    QMap<QString, QString> parameters{
-        {u"ip"_s, node.bmcHost},       {u"ipport"_s, QString::number(node.bmcPort)},
-        {u"username"_s, node.bmcUser}, {u"password_script"_s, fencePasswordPath(victim)},
-        {u"lanplus"_s, u"1"_s},        {u"cipher"_s, QString::number(spec.ipmiCipher)},
-        {u"privlvl"_s, u"operator"_s}, {u"pcmk_host_list"_s, victim.text()}};
-    // If the nodes lose contact without a quorum server, the first node wins the fence race.
-    if (victim == spec.nodes[0].name)
-        parameters.insert(u"pcmk_delay_base"_s, u"5s"_s);
-    return parameters;
+    return {{u"ip"_s, node.bmcHost},       {u"ipport"_s, QString::number(node.bmcPort)},
+            {u"username"_s, node.bmcUser}, {u"password_script"_s, fencePasswordPath(victim)},
+            {u"lanplus"_s, u"1"_s},        {u"cipher"_s, QString::number(spec.ipmiCipher)},
+            {u"privlvl"_s, u"operator"_s}, {u"pcmk_host_list"_s, victim.text()}};
 }
 
 QString fenceTestRecord(const SetupNode &victim)
@@ -185,7 +196,7 @@ Step verifyBmcsStep(const SetupSpec &spec, const BmcPasswords &passwords)
     };
     return readOnlyStep({.title = Message::tr("Check that each BMC belongs to its node"),
                          .preview = preview.join(u'\n'),
-                         .timeout = 2min},
+                         .timeout = 3min},
                         prove);
 }
 
@@ -214,16 +225,18 @@ Step storePasswordStep(const SetupSpec &spec, const NodeName &victim, const Pass
          Message::tr("The BMC of %1 rejected the stored password.", {victim.text()})});
 }
 
-Step createDeviceStep(const SetupSpec &spec, const NodeName &victim)
+Step createDeviceStep(const SetupState &state, const NodeName &victim)
 {
-    const NodeName peer = spec.peerOf(victim).name;
+    const NodeName peer = state.spec.peerOf(victim).name;
     Command create
         = commandLine({u"cibadmin"_s, u"--modify"_s, u"--allow-create"_s, u"--xml-pipe"_s});
-    create.input = deviceXml(spec, victim);
+    create.input = deviceXml(state, victim);
+    // A node in standby can use a device, but does not start its monitor.
+    const char *isReady = isSurveyedInStandby(state, peer) ? listsDeviceScript : canFenceScript;
     Step step = stepWithStateTests(
         {.title = Message::tr("Create the fence device for %1", {victim.text()}), .timeout = 90s},
         {{peer, create}},
-        {{peer, visibleScript(canFenceScript, {victim.text(), fenceDeviceOf(victim)}),
+        {{peer, visibleScript(isReady, {victim.text(), fenceDeviceOf(victim)}),
           Message::tr("The fence device for %1 did not start. Check “crm_mon -1r” on %2.",
                       {victim.text(), peer.text()})}});
     step.info.preview += u" <<END\n%1\nEND"_s.arg(QString::fromUtf8(create.input));

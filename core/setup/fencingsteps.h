@@ -7,7 +7,7 @@
 
 namespace Core
 {
-// The parameters of the victim's fence device, by name.
+// The parameters of the victim's fence device, by name, without its delay.
 QMap<QString, QString> fenceParameters(const SetupSpec &spec, const NodeName &victim);
 // Stored in the CIB after a successful test. A different BMC address requires a new test.
 QString fenceTestRecord(const SetupNode &victim);
@@ -28,7 +28,7 @@ Step verifyBmcsStep(const SetupSpec &spec, const BmcPasswords &passwords);
 Step passwordScriptStep(Message title, const QString &path, const Password &password,
                         const StateTest &accepted);
 Step storePasswordStep(const SetupSpec &spec, const NodeName &victim, const Password &password);
-Step createDeviceStep(const SetupSpec &spec, const NodeName &victim);
+Step createDeviceStep(const SetupState &state, const NodeName &victim);
 Step removeDeviceStep(const SetupSpec &spec, const NodeName &victim);
 Step enableFencingStep(const NodeName &node);
 // Reboots the victim through the fencer, once, and waits until it has rejoined.

@@ -269,6 +269,13 @@ void undoQuorum(const StageRequest &request, ActionPlan &plan)
         plan.steps, [](const Step &step) { return step.info.pointOfNoReturn; });
     plan.steps.insert(firstChange, disableQdeviceStep(state.spec));
 }
+
+StageConfirmations quorumConfirmations(const SetupState &state)
+{
+    if (!replacesServer(state) || state.spec.quorumServer.isEmpty())
+        return {};
+    return {{state.spec.quorumAddress}};
+}
 } // namespace
 
 std::vector<Step> allQuorumSteps(const SetupSpec &spec, CorosyncHome home)
@@ -303,6 +310,7 @@ Stage quorumStage()
             .plan = planQuorum,
             .undo = undoQuorum,
             .allSteps
-            = [](const SetupSpec &spec) { return allQuorumSteps(spec, CorosyncHome::EachNode); }};
+            = [](const SetupSpec &spec) { return allQuorumSteps(spec, CorosyncHome::EachNode); },
+            .confirmations = quorumConfirmations};
 }
 } // namespace Core

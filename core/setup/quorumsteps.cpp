@@ -12,6 +12,8 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto voteArrivalTimeout = 30s;
+// The certificate tools generate RSA keys, and sync their database many times.
+constexpr auto certificateToolTimeout = 10min;
 const QString nodeDatabase = u"/etc/corosync/qdevice/net/nssdb/"_s;
 const QString serverDatabase = u"/etc/corosync/qnetd/nssdb/"_s;
 
@@ -51,12 +53,16 @@ struct CertificateTask {
 
     Expected<void> run(Shell &shell) const
     {
+        const auto runTool = [&](Command command) {
+            command.timeout = certificateToolTimeout;
+            return runExpectingSuccess(shell, on, command);
+        };
         if (file.isEmpty())
-            return runExpectingSuccess(shell, on, commandLine(words));
+            return runTool(commandLine(words));
         return readSecretFile(shell, from, file).and_then([&](const QByteArray &content) {
             Command command = shellCommand(withFileScript, words, content);
             command.shownAs = previewOf(commandLine(words));
-            return runExpectingSuccess(shell, on, command);
+            return runTool(command);
         });
     }
 };
@@ -131,7 +137,8 @@ Step startQnetdStep(const SetupSpec &spec)
 {
     const NodeName &server = spec.quorumServer;
     return stepWithStateTests(
-        {.title = Message::tr("Start corosync-qnetd on %1", {server.text()})},
+        {.title = Message::tr("Start corosync-qnetd on %1", {server.text()}),
+         .timeout = certificateToolTimeout},
         {{server, visibleScript(startQnetdScript)}},
         {{server, visibleScript("corosync-qnetd-tool -s"),
           Message::tr("corosync-qnetd is not responding on %1", {server.text()})}});
@@ -140,7 +147,7 @@ Step startQnetdStep(const SetupSpec &spec)
 Step checkQnetdReachableStep(const SetupSpec &spec)
 {
     const Command connect
-        = visibleScript(R"(timeout 3 bash -c ': </dev/tcp/$0/5403' "$1")", {spec.quorumAddress});
+        = visibleScript(R"(timeout 15 bash -c ': </dev/tcp/$0/5403' "$1")", {spec.quorumAddress});
     QList<StateTest> tests;
     QStringList preview;
     for (const NodeName &node : spec.nodeNames()) {
@@ -160,7 +167,7 @@ Step certificatesStep(const SetupSpec &spec, const QString &clusterName)
     const Command move = visibleScript(moveDatabaseScript);
     const QList<CertificateTask> tasks = certificateTasks(spec, clusterName);
     Step step
-        = stepWithStateTests({.title = Message::tr("Create the certificates"), .timeout = 3min},
+        = stepWithStateTests({.title = Message::tr("Create the certificates"), .timeout = 30min},
                              {{spec.nodes[0].name, move}, {spec.nodes[1].name, move}}, {});
     for (const CertificateTask &task : tasks)
         step.info.preview += u'\n' + task.preview();
@@ -193,7 +200,7 @@ Step enableQdeviceStep(const SetupSpec &spec, const QList<NodeName> &nodes,
                     "corosync-qdevice” on each node."));
     Step step
         = stepWithStateTests({.title = Message::tr("Start corosync-qdevice and wait for its vote"),
-                              .timeout = 3min,
+                              .timeout = 15min,
                               .pointOfNoReturn = true},
                              commands, {});
     step.execute = [commands](Shell &shell) { return runOnEveryNode(shell, commands); };

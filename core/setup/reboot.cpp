@@ -7,6 +7,8 @@
 #include "core/setup/stages.h"
 #include "core/setup/surveyscript.h"
 
+#include <QDeadlineTimer>
+
 namespace Core
 {
 using namespace Qt::StringLiterals;
@@ -15,7 +17,7 @@ using namespace std::chrono_literals;
 namespace
 {
 // Links, votes and services return some time after the node has rejoined.
-constexpr int recheckAttempts = 18;
+constexpr auto recheckPatience = 3min;
 constexpr auto recheckPause = 5s;
 
 SetupState repeatSurvey(Shell &shell, const SetupSpec &spec)
@@ -82,7 +84,10 @@ Step recheckStagesStep(const SetupState &before, const NodeName &rebooted)
             done << &stage;
     }
     const auto recheck = [spec = before.spec, done, rebooted](Shell &shell) -> Expected<void> {
-        for (int failed = 0;;) {
+        QDeadlineTimer patience(recheckPatience);
+        for (;;) {
+            // A slow survey can outlast the limit, and report a state from before it.
+            const bool isLastSurvey = patience.hasExpired();
             const std::optional<LapsedStage> lapsed
                 = firstRegressedStage(done, repeatSurvey(shell, spec));
             if (!lapsed)
@@ -90,8 +95,9 @@ Step recheckStagesStep(const SetupState &before, const NodeName &rebooted)
             shell.reportProgress(
                 {Message::tr("%1: %2", {MessageList{lapsed->title}, MessageList{lapsed->reason}}),
                  {}});
-            failed += lapsed->isWaiting ? 0 : 1;
-            if (failed == recheckAttempts || !shell.sleepFor(recheckPause))
+            if (lapsed->isWaiting)
+                patience.setRemainingTime(recheckPatience);
+            if ((isLastSurvey && !lapsed->isWaiting) || !shell.sleepFor(recheckPause))
                 return conditionNotMetError(Message::tr(
                     "The stage “%1” no longer passes after the reboot of %2: %3",
                     {MessageList{lapsed->title}, rebooted.text(), MessageList{lapsed->reason}}));
@@ -101,7 +107,7 @@ Step recheckStagesStep(const SetupState &before, const NodeName &rebooted)
     return watchStep(
         {.title = Message::tr("Check the earlier stages again"),
          .preview = check,
-         .timeout = 15min,
+         .timeout = 30min,
          .mayStopWatching = true,
          .safeState
          = {Message::tr("every stage that this check reports has been repaired"), check}},

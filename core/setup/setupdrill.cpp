@@ -6,6 +6,8 @@
 #include "core/action/steps/testedstep.h"
 #include "core/stack/stacks.h"
 
+#include <algorithm>
+
 namespace Core
 {
 void planActionWithRecord(const Verb &verb, const StageRequest &request, Step record,
@@ -22,7 +24,12 @@ void planActionWithRecord(const Verb &verb, const StageRequest &request, Step re
 void planMeasuredDrill(const NodeName &victim, const StageRequest &request,
                        const std::function<Step(const QString &seconds)> &record, ActionPlan &plan)
 {
-    planActionWithRecord({VerbKind::DrillPowerLoss, victim}, request,
+    // Only the nodes have to reach the BMCs, so the drill does not rely on one that never replied.
+    ClusterSnapshot snapshot = request.snapshot;
+    auto &bmcViews = snapshot.machines[victim].bmc;
+    if (std::ranges::none_of(bmcViews, [](const auto &view) { return view.value.has_value(); }))
+        bmcViews.clear();
+    planActionWithRecord({VerbKind::DrillPowerLoss, victim}, {request.state, snapshot},
                          record(QStringLiteral("SECONDS")), plan);
     if (plan.blocked())
         return;

@@ -41,4 +41,14 @@ StageReport waitingForClusterReport()
 {
     return {.state = StageState::Waiting, .summary = Message::tr("Requires both nodes online")};
 }
+
+StageConfirmations bothNodesConfirmations(const SetupState &state)
+{
+    return {{state.spec.nodes[0].name.text(), state.spec.nodes[1].name.text()}};
+}
+
+StageConfirmations bothFenceTestsConfirmations(const SetupState &state)
+{
+    return {.texts = bothNodesConfirmations(state).texts, .areFenceTests = true};
+}
 } // namespace Core

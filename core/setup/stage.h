@@ -41,6 +41,12 @@ struct StageRequest {
     BmcPasswords passwords = {};
 };
 
+// The texts that the user types to confirm plans.
+struct StageConfirmations {
+    QStringList texts;
+    bool areFenceTests = false; // which an operator may confirm, so "--yes" alone covers them
+};
+
 struct Stage {
     const char *id; // used in commands and stored; never changes
     Message title;
@@ -57,6 +63,9 @@ struct Stage {
     Message passwordLabel = message(QT_TRANSLATE_NOOP("Core", "BMC password"));
     bool isRepair = false; // not part of the setup: runs only by name, and is hidden if Skipped
     bool readsWatcher = false; // its plans need SetupState::watcher
+    // What the remaining plans of an unfinished stage can ask for, even while it waits for earlier
+    // stages. Null if they need no typed confirmation.
+    StageConfirmations (*confirmations)(const SetupState &state) = nullptr;
 };
 
 // A plan that is expected to follow another one under the same confirmation. See setupjob.h.
@@ -66,4 +75,6 @@ struct JobPart {
 };
 
 StageReport waitingForClusterReport();
+StageConfirmations bothNodesConfirmations(const SetupState &state);
+StageConfirmations bothFenceTestsConfirmations(const SetupState &state);
 } // namespace Core

@@ -6,7 +6,9 @@
 #include "core/setup/hoststeps.h"
 #include "core/setup/reboot.h"
 #include "core/setup/repair/volumesurvey.h"
+#include "core/setup/slowmachines.h"
 #include "core/setup/stagefailover.h"
+#include "core/setup/standbyjoin.h"
 #include "core/setup/surveyscript.h"
 #include "core/setup/trainingroot.h"
 
@@ -84,6 +86,7 @@ SafeState resumeStageSafeState(const Stage &stage, StageDirection direction,
 void completeSteps(const Stage &stage, StageDirection direction, const SetupState &state,
                    ActionPlan &plan)
 {
+    allowForSlowMachines(plan);
     confineSteps(plan.steps, state.spec);
     // Once the cluster exists, a node joins only after a reboot.
     const NodeName joining = plan.changes.nodes.key(NodeChange::Joins);
@@ -94,6 +97,16 @@ void completeSteps(const Stage &stage, StageDirection direction, const SetupStat
         if (step.info.safeState == SafeState())
             step.info.safeState = resumed;
     }
+}
+
+// No stage ends a standby or a maintenance.
+bool leavesNodeOutOfService(const SetupState &state, const ActionPlan &plan)
+{
+    const auto isOut = [&state](const NodeName &node) {
+        return isSurveyedInStandby(state, node) || state.of(node).has("ha-maintenance");
+    };
+    return std::ranges::any_of(state.spec.nodeNames(), isOut)
+        || std::ranges::count(plan.findings, u"setup.cluster.standby"_s, &Finding::id) > 0;
 }
 
 // Surveys one machine for each query, then makes the plan.
@@ -162,7 +175,11 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
         block(plan, "setup.nothing", Message::tr("There is nothing to undo."));
     if (!plan.steps.empty())
         completeSteps(stage, direction, request.state, plan);
-    if (!plan.verb && !plan.blocked())
+    if (plan.verb || plan.blocked())
+        return plan;
+    if (leavesNodeOutOfService(request.state, plan))
+        plan.changes.failover = Verdict{VerdictState::Warning, Message::tr("No failover yet")};
+    else
         plan.changes.failover
             = failoverAfterStage(stage, direction, plan.changes, request.snapshot);
     return plan;

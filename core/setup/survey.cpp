@@ -76,6 +76,12 @@ Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime
 {
     MachineSurvey survey;
     survey.facts = parseSurveyFacts(output.out);
+    if (survey.has("timed-out"))
+        return failure(
+            ErrorKind::Timeout,
+            Message::tr(
+                "%1 did not reply within a minute. Check the load of the machine, then try again.",
+                {survey.value("timed-out")}));
     const qint64 time = survey.value("time").toUInt();
     if (time == 0 || !output.out.endsWith('\n'))
         return failure(ErrorKind::ParseFailed, Message::tr("The check returned incomplete output."),

@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr auto quorumServerSurvey = R"sh(holds qnetd timeout 10 corosync-qnetd-tool -s
-encoded qnetd-clusters timeout 10 corosync-qnetd-tool -l
+constexpr auto quorumServerSurvey = R"sh(holds qnetd timeout 45 corosync-qnetd-tool -s
+encoded qnetd-clusters timeout 45 corosync-qnetd-tool -l
 [ ! -s /etc/corosync/qnetd/nssdb/qnetd-cacert.crt ] ||
   fact qnetd-ca "$(certificateSum /etc/corosync/qnetd/nssdb)"
 )sh";
@@ -26,7 +26,7 @@ constexpr auto surveyEnd = "fact time \"$(date +%s)\"\n";
 
 QByteArray hostSurvey()
 {
-    return "encoded host-settings timeout 40 sh -c "
+    return "encoded host-settings timeout 120 sh -c "
         + quoted(QString::fromUtf8(hostSettingsScript())) + R"sh(
 fact public-handler-lock "$(grep -L '^umask' /usr/local/sbin/binome-fence-peer)"
 )sh";
@@ -111,7 +111,7 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine, SurveyOutp
         script = "printf secret=; {\n" + script + "} | base64 | tr -d '\\n'; echo\n";
     Command command = scriptCommand(QString::fromUtf8(script), arguments);
     command.outputCap = 8 * 1024 * 1024;
-    command.timeout = std::chrono::minutes(3); // more than the sum of the timeouts in the script
+    command.timeout = std::chrono::minutes(10); // several queries may reach their own limits
     return confinedCommand(spec.trainingRoots.value(machine), command);
 }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/trainingroot.h"
 
+#include "core/setup/forwardingshell.h"
+
 #include <QRegularExpression>
 
 namespace Core
@@ -20,39 +22,23 @@ QString withRootedPaths(QString text, const QString &root)
     return text.replace(absolutePath, root + u"\\1"_s);
 }
 
-class ConfinedShell : public Shell
+class ConfinedShell : public ForwardingShell
 {
 public:
-    ConfinedShell(Shell &shell, const SetupSpec &spec) : m_shell(shell), m_spec(spec) { }
+    ConfinedShell(Shell &shell, const SetupSpec &spec) : ForwardingShell(shell), m_spec(spec) { }
 
     Expected<CommandOutput> run(const NodeName &on, const Command &command) override
     {
         return withoutTrainingRoot(
-            on, m_shell.run(on, confinedCommand(m_spec.trainingRoots.value(on), command)));
+            on, inner().run(on, confinedCommand(m_spec.trainingRoots.value(on), command)));
     }
     Expected<CommandOutput> follow(const NodeName &on, const Command &command,
                                    const OutputHandler &onOutput) override
     {
         return withoutTrainingRoot(
             on,
-            m_shell.follow(on, confinedCommand(m_spec.trainingRoots.value(on), command), onOutput));
+            inner().follow(on, confinedCommand(m_spec.trainingRoots.value(on), command), onOutput));
     }
-    bool sent() const override { return m_shell.sent(); }
-    Expected<PowerState> power(const BmcRoute &of) override { return m_shell.power(of); }
-    Expected<void> setPower(const BmcRoute &of, PowerState targetState) override
-    {
-        return m_shell.setPower(of, targetState);
-    }
-    Expected<void> order(const BmcRoute &of, BmcOperation order) override
-    {
-        return m_shell.order(of, order);
-    }
-    SnapshotPtr freshSnapshot() override { return m_shell.freshSnapshot(); }
-    SnapshotPtr latestSnapshot() override { return m_shell.latestSnapshot(); }
-    bool sleepFor(std::chrono::milliseconds time) override { return m_shell.sleepFor(time); }
-    bool isAbortRequested() const override { return m_shell.isAbortRequested(); }
-    void allowNextStep() override { m_shell.allowNextStep(); }
-    void reportProgress(const StepProgress &progress) override { m_shell.reportProgress(progress); }
 
 private:
     Expected<CommandOutput> withoutTrainingRoot(const NodeName &on,
@@ -61,7 +47,6 @@ private:
         return output ? withoutRoot(m_spec.trainingRoots.value(on), *output) : output;
     }
 
-    Shell &m_shell;
     const SetupSpec &m_spec;
 };
 } // namespace
@@ -91,17 +76,7 @@ void confineSteps(std::vector<Step> &steps, const SetupSpec &spec)
 {
     if (!spec.isTraining())
         return;
-    const auto confined = [&spec](const std::function<Expected<void>(Shell &)> &work) {
-        return [spec, work](Shell &shell) {
-            ConfinedShell inside(shell, spec);
-            return work(inside);
-        };
-    };
-    for (Step &step : steps) {
-        step.execute = confined(step.execute);
-        step.verify = confined(step.verify);
-        if (step.recover)
-            step.recover = confined(step.recover);
-    }
+    for (Step &step : steps)
+        adaptShellOf<ConfinedShell>(step, spec);
 }
 } // namespace Core

@@ -181,6 +181,15 @@ void confirmWithSerials(const SetupState &state, const QList<NodeName> &nodes, A
     plan.confirmation = {ConfirmationKind::TypeName, serials.join(u' '), false};
 }
 
+StageConfirmations diskConfirmations(const SetupState &state, const QList<NodeName> &nodes)
+{
+    if (nodes.isEmpty())
+        return {};
+    ActionPlan plan;
+    confirmWithSerials(state, nodes, plan);
+    return {{plan.confirmation.expected}};
+}
+
 Step withUnusedDiskCheck(const SetupState &state, const NodeName &node, Step step,
                          const QString &root)
 {

@@ -42,6 +42,8 @@ QString warnOfOverwrite(const NodeName &node, const QString &device, const Surve
                         ActionPlan &plan);
 // The user must type the serial numbers, separated by a space.
 void confirmWithSerials(const SetupState &state, const QList<NodeName> &nodes, ActionPlan &plan);
+// The text that confirmWithSerials() asks for; none without nodes.
+StageConfirmations diskConfirmations(const SetupState &state, const QList<NodeName> &nodes);
 // Repeats every probe just before the step, and sends nothing unless the same disk is still unused.
 Step withUnusedDiskCheck(const SetupState &state, const NodeName &node, Step step,
                          const QString &root = {});

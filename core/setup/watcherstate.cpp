@@ -8,6 +8,7 @@
 #include "core/setup/survey.h"
 
 #include <QCryptographicHash>
+#include <QDeadlineTimer>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
@@ -88,7 +89,7 @@ Command watcherCommand(const QStringList &arguments)
 Command watcherSurveyCommand()
 {
     Command command = watcherCommand({u"survey"_s});
-    command.timeout = 30s;
+    command.timeout = 2min;
     command.outputCap = 4LL << 20;
     return command;
 }
@@ -153,9 +154,9 @@ QString watcherFileName(const QString &owner, const QString &suffix)
 Expected<void> awaitWatcher(Shell &shell, const NodeName &machine, const QString &cluster,
                             const QList<NodeName> &nodes)
 {
-    constexpr int attempts = 20;
+    const QDeadlineTimer patience(2min);
     Expected<void> seen = conditionNotMetError(Message::tr("Not checked"));
-    for (int attempt = 0; !seen && attempt < attempts && shell.sleepFor(3s); ++attempt)
+    while (!seen && !patience.hasExpired() && shell.sleepFor(3s))
         seen = shell.run(machine, watcherCommand({u"status"_s}))
                    .and_then(parseWatcherState)
                    .and_then([&](const WatcherState &state) {

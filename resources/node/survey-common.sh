@@ -9,7 +9,12 @@ encoded() { name=$1; shift; fact "$name" "$("$@" 2>/dev/null | base64 | tr -d '\
 holds() { name=$1; shift; if "$@" >/dev/null 2>&1; then fact "$name" yes; fi; }
 checksum() { sha256sum | cut -d ' ' -f 1; }
 certificateSum() { certutil -L -n 'QNet CA' -r -d "$1" 2>/dev/null | checksum; }
-exec 2>/dev/null
+# Runs a query whose silence would read as "not set up". If it times out, the survey ends without a result.
+required() {
+  timeout 60 "$@"
+  [ $? != 124 ] || { fact timed-out "$1" >&9; kill $$; }
+}
+exec 2>/dev/null 9>&1
 fact hostname "$(uname -n)"
 fact boot-id "$(cat /proc/sys/kernel/random/boot_id)"
 fact uid "$(id -u)"

@@ -7,8 +7,8 @@ encoded corosync-conf cat /etc/corosync/corosync.conf
 [ ! -s /etc/corosync/authkey ] || fact authkey "$(checksum </etc/corosync/authkey)"
 holds stored-resources grep '<primitive' /var/lib/pacemaker/cib/cib.xml
 holds unmanaged-data sh -c 'ls /sys/block/drbd* || pgrep -f "^[^ ]*(qemu-system|/kvm )"'
-encoded quorum timeout 10 corosync-quorumtool -s
-fact running-version "$(timeout 10 corosync-cmapctl -g totem.config_version | sed -n 's/.* = //p')"
-encoded links timeout 10 corosync-cfgtool -n
+encoded quorum required corosync-quorumtool -s
+fact running-version "$(required corosync-cmapctl -g totem.config_version | sed -n 's/.* = //p')"
+encoded links required corosync-cfgtool -n
 holds qdevice-certificate certutil -V -u C -n 'Cluster Cert' -d /etc/corosync/qdevice/net/nssdb
 fact qdevice-ca "$(certificateSum /etc/corosync/qdevice/net/nssdb)"

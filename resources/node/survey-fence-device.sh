@@ -7,11 +7,11 @@
 #
 # Inputs: device peer self passwordScript
 if pidof pacemakerd >/dev/null; then
-  encoded pacemaker timeout 10 crm_mon --output-as=xml -1 --inactive
-  timeout 10 cibadmin --query --xpath "//primitive[@id='$device']" | sed -En \
+  encoded pacemaker required crm_mon --output-as=xml -1 --inactive
+  required cibadmin --query --xpath "//primitive[@id='$device']" | sed -En \
     's/.*name="(ip|ipport|username|cipher|password_script)" value="([^"]*)".*/device-\1 \2/p'
-  timeout 10 stonith_admin --list "$peer" | grep -v ' found$' | sed 's/^ */fences-peer /'
-  fact fence-test "$(timeout 10 crm_attribute --node "$self" --name binome-fence-test --query --quiet)"
+  timeout 45 stonith_admin --list "$peer" | grep -v ' found$' | sed 's/^ */fences-peer /'
+  fact fence-test "$(required crm_attribute --node "$self" --name binome-fence-test --query --quiet)"
 fi
 [ ! -x "$passwordScript" ] ||
   fact peer-bmc-guid "$(IPMI_PASSWORD=$("$passwordScript") timeout 10 "$@")"

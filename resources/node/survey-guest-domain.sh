@@ -17,11 +17,11 @@ for file in /run/libvirt/qemu/*.pid; do
   file=${file##*/}; case $file in '*.pid'|driver.pid) ;; *) fact running-domain "${file%.pid}";; esac
 done
 if pidof pacemakerd >/dev/null; then
-  timeout 10 cibadmin --query --xpath "//primitive[@id='$guest']" | sed -En \
+  required cibadmin --query --xpath "//primitive[@id='$guest']" | sed -En \
     's/.*name="(config|allow-migrate)" value="([^"]*)".*/guest-\1 \2/p'
-  timeout 10 cibadmin --query --node-path --xpath "//primitive[.//nvpair[contains(@value, 'binome-peer')]]
+  required cibadmin --query --node-path --xpath "//primitive[.//nvpair[contains(@value, 'binome-peer')]]
     [.//nvpair[@name='allow-migrate' and @value='true']]" | sed 's/^/migrating-guest /'
-  timeout 10 cibadmin --query --xpath "//nodes/node[@uname='$self']" | sed -En \
+  required cibadmin --query --xpath "//nodes/node[@uname='$self']" | sed -En \
     's/.*name="binome-(migration-test|drill)" value="([^"]*)".*/\1 \2/p'
 fi
-[ ! -e /etc/ssh/ssh_config.d/binome.conf ] || holds migration-login timeout 20 ssh -n binome-peer true
+[ ! -e /etc/ssh/ssh_config.d/binome.conf ] || holds migration-login timeout 45 ssh -n binome-peer true

@@ -7,9 +7,9 @@
 suspended=$(grep -ls SUSPENDED "$BINOME_ROOT"/proc/spl/kstat/zfs/*/state)
 if [ -n "$suspended" ]; then
   grep -H . "$BINOME_ROOT"/proc/spl/kstat/zfs/*/state | sed 's,.*/\(.*\)/state:,zpool \1 ,'
-elif timeout 10 zpool list >/dev/null; then
+elif timeout 45 zpool list >/dev/null; then
   fact zfs yes
-  timeout 10 zpool list -H -o name,health | tr '\t' ' ' | sed 's/^/zpool /'
-  timeout 10 zfs list -H -t filesystem -o name | sed 's/^/dataset /'
-  timeout 10 zfs list -H -t snapshot -o name | sed -n '/@__replicate_/s/^/replica /p'
+  timeout 45 zpool list -H -o name,health | tr '\t' ' ' | sed 's/^/zpool /'
+  timeout 45 zfs list -H -t filesystem -o name | sed 's/^/dataset /'
+  timeout 45 zfs list -H -t snapshot -o name | sed -n '/@__replicate_/s/^/replica /p'
 fi

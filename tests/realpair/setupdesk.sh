@@ -15,6 +15,14 @@ start_bare_machines()
 
 fingerprint() { ssh-keygen -l -f "$world/$1/root/etc/ssh/ssh_host_ed25519_key.pub" | cut -d ' ' -f 2; }
 
+# Leaves a node as a reinstallation does, except for its packages, network and host key.
+forget_cluster()
+{
+    on "$1" sh -ec 'systemctl --quiet disable --now pacemaker corosync-qdevice corosync
+        rm -rf /var/lib/pacemaker/cib/* /var/lib/corosync/* /etc/binome /etc/corosync/authkey \
+            /etc/corosync/corosync.conf /etc/corosync/qdevice/net/nssdb'
+}
+
 # A PDU whose outlets 1 and 2 power the nodes. Nothing is plugged into the others.
 install_pdu_agent()
 {

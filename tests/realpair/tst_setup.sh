@@ -46,7 +46,8 @@ like '^$' on n1 sh -c 'ip -o -4 address show dev cross; ls -A /etc/network/inter
 plug n2-cross between
 
 behaviour "the cluster replaces Debian's default one, and fencing waits for the password"
-exits_with 77 'BMC password of n1 is required' setup apply --yes
+exits_with 77 'fencing +--confirm n1.*Configure the replication link.*BMC password of n1 is required' \
+    setup apply --yes --confirm n2
 like 'Online: \[ n1 n2 \]' on n1 crm_mon -1
 like 'LINK: 0[^L]*connected.*LINK: 1[^L]*connected' on n2 corosync-cfgtool -n
 
@@ -59,7 +60,12 @@ like 'No resources' on n1 crm_mon -1r
 
 behaviour "each node is fenced exactly once"
 write_setup
-exits_with 0 'fencing +done.*quorum-server +skipped' setup apply --yes --bmc-password-file <(say throw-away)
+exits_with 0 'fencing +done.*quorum-server +skipped' setup apply --yes --confirm n1 --confirm n2 \
+    --bmc-password-file <(say throw-away)
+appears_nowhere -E 'binome\.ssh|lacks its confirmation' "$world/last-output"
+on n2 journalctl --quiet >"$world/journal"
+grep -qE 'Delaying .* targeting n1 .*for 5s' "$world/journal"
+appears_nowhere 'empty value in mapping' "$world/journal"
 [ "$(xargs <"$world/fenced")" = "n2 n1" ]
 like 'fence-n1[^*]*Started n2' on n1 crm_mon -1r
 
@@ -105,13 +111,28 @@ behaviour "another workstation finds everything done, and changes nothing"
 cp -r "$BINOME_DATA" "$world/first-desk"
 export BINOME_DATA=$world/other-desk
 exits_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$(fingerprint qs)"
-exits_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
+exits_with 0 $'^( +Still working[^\n]*\n)*servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
 cmp "$world/fenced" "$world/fenced-by-setup"
 
 behaviour "a failing check reports when it began to fail, and its plan fixes it"
 on n2 systemctl stop corosync-qdevice
 exits_with 1 'vote missing.*Failing since' setup check
 exits_with 0 'quorum-server +done' setup apply --yes
+
+behaviour "a reinstalled node joins in standby, and stays there although the resource prefers it"
+forget_cluster n2
+on n1 cibadmin --create --scope constraints --xml-text '<rsc_location id="home" rsc="web" node="n2" score="100"/>'
+since=$(date +%s)
+exits_with 0 'Join n2 in standby.*cluster +done.*end-maintenance n2.*fencing +done.*quorum-server +done' \
+    setup apply --yes --bmc-password-file <(say throw-away)
+like 'Node n2: standby.*web[^*]*Started n1' on n1 crm_mon -1r
+like 'Total votes: *3' on n2 corosync-quorumtool -s
+on n1 journalctl --quiet --since "@$since" >"$world/journal"
+grep -q corosync "$world/journal"
+appears_nowhere -E 'Quorum lost|stop operation for web' "$world/journal"
+exits_with 0 'Done and verified' node end-maintenance n2 --yes --reason test
+wait_for_crm_mon 'web[^*]*Started n2'
+on n1 cibadmin --delete --xpath "//rsc_location[@id='home']"
 
 [ "$suite" != bookworm ] || test_alerts
 

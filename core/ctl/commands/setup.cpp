@@ -11,6 +11,8 @@
 #include "core/ctl/commands/validateprofile.h"
 #include "core/ctl/console.h"
 #include "core/ctl/output/setupreport.h"
+#include "core/ctl/setupconfirmations.h"
+#include "core/ctl/waitnotice.h"
 #include "core/setup/repair/replacediskstage.h"
 #include "core/setup/repair/volumesurvey.h"
 #include "core/setup/runbook.h"
@@ -60,6 +62,11 @@ bool isDoneOrSkipped(const StageStatus &status)
     return status.report.state == StageState::Done || status.report.state == StageState::Skipped;
 }
 
+struct CheckedSetup {
+    QList<StageStatus> stages; // at least one
+    SetupState state;
+};
+
 struct SetupCall {
     ClusterProfile profile;
     SetupSpec spec;
@@ -69,9 +76,12 @@ struct SetupCall {
     BmcPasswords bmcPasswords;
     BmcPasswords pduPasswords;
 
-    // Returns at least one stage, or an exit code.
-    tl::expected<QList<StageStatus>, int> checkSetupStages() const
+    // Returns an exit code on failure.
+    tl::expected<CheckedSetup, int> checkSetupStages() const
     {
+        WaitNotice wait;
+        if (!options.json)
+            wait.begin(Message::tr("Check the machines"));
         OneCluster cluster(withoutBmcs(profile), readOnlyWaitLimit, false, hostKeys);
         cluster.session().connectWatcher();
         SetupChecks checks(profile, cluster.session().actions());
@@ -90,7 +100,7 @@ struct SetupCall {
         if (stages.isEmpty())
             return tl::unexpected(
                 ended(BadInput, Message::tr("This system has no stage named %1.", {stage})));
-        return stages;
+        return CheckedSetup{stages, checks.state().value_or(SetupState{spec})};
     }
 
     int report(const QList<StageStatus> &stages) const
@@ -109,12 +119,16 @@ struct SetupCall {
         const bool usesPdu = QLatin1StringView(planned.id) == u"second-fencing";
         const Planner planner
             = stagePlanner(planned, direction, spec, usesPdu ? pduPasswords : bmcPasswords);
+        const bool isDrillStage = QLatin1StringView(planned.id) == u"drill";
         ActionOptions stageOptions = options;
+        stageOptions.surveys = !options.json;
         // The drill's prediction needs the results of the fence path tests.
-        stageOptions.fencePaths = QLatin1StringView(planned.id) == u"drill";
+        stageOptions.fencePaths = isDrillStage;
         stageOptions.watcher = planned.readsWatcher;
+        // The drill may have to power its node on. The other stages reach the BMCs from the nodes.
         return runAction(
-            withoutBmcs(profile), stageOptions, [&planner](Session &) { return planner; }, "setup");
+            isDrillStage ? profile : withoutBmcs(profile), stageOptions,
+            [&planner](Session &) { return planner; }, "setup");
     }
 
     // A plan that leaves its stage unchanged is not run again, because it might be a fence test.
@@ -125,11 +139,15 @@ struct SetupCall {
             const auto checked = checkSetupStages();
             if (!checked)
                 return checked.error();
-            const QList<StageStatus> &stages = *checked;
+            const QList<StageStatus> &stages = checked->stages;
             const auto next = std::ranges::find_if_not(stages, isDoneOrSkipped);
             if (next == stages.end() || next->report.state == StageState::Unknown
                 || next->report.summary == previous)
                 return report(stages);
+            if (!previous && options.yes && !options.json)
+                writeToTerminal(
+                    stderr,
+                    printable(missingConfirmationsText(stages, checked->state, options.confirm)));
             previous = next->report.summary;
             const int code = runPlan(*next->stage, StageDirection::Apply);
             if (code != Done || options.plan || options.json)
@@ -148,8 +166,9 @@ struct SetupCall {
             const auto checked = checkSetupStages();
             if (!checked)
                 return checked.error();
-            return action == u"check" ? report(*checked)
-                                      : runPlan(*checked->first().stage, StageDirection::Undo);
+            return action == u"check"
+                ? report(checked->stages)
+                : runPlan(*checked->stages.first().stage, StageDirection::Undo);
         }
         options.plan = options.plan || action == u"plan";
         return apply();

@@ -3,6 +3,7 @@
 #include "core/setup/debian/drillstage.h"
 
 #include "core/setup/debian/gueststage.h"
+#include "core/setup/debian/migrationstage.h"
 #include "core/setup/debian/migrationsteps.h"
 #include "core/setup/debian/storagestage.h"
 #include "core/setup/fencingstage.h"
@@ -117,6 +118,15 @@ std::vector<Step> allDrillSteps(const SetupSpec &spec)
     return FirstGuest(spec).isRequested ? manualDrillSteps(spec, "crm_mon -r")
                                         : std::vector<Step>();
 }
+
+StageConfirmations drillConfirmations(const SetupState &state)
+{
+    const StageState migration = debianMigrationStage().check(state).state;
+    const bool guestStays = migration == StageState::Done || migration == StageState::Skipped;
+    if (const NodeName host = hostOfGuest(state); guestStays && !host.isEmpty())
+        return {{host.text()}};
+    return bothNodesConfirmations(state);
+}
 } // namespace
 
 Stage debianDrillStage()
@@ -128,6 +138,7 @@ Stage debianDrillStage()
             .check = checkDrill,
             .plan = planDrill,
             .undo = undoDrill,
-            .allSteps = allDrillSteps};
+            .allSteps = allDrillSteps,
+            .confirmations = drillConfirmations};
 }
 } // namespace Core

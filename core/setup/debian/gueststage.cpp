@@ -202,6 +202,18 @@ std::vector<Step> allGuestSteps(const SetupSpec &spec)
     const bool copies = !guest.image.isEmpty() && !isInstallationImage(guest);
     return guestSteps({spec}, copies ? spec.nodes[0].name : NodeName());
 }
+
+StageConfirmations guestConfirmations(const SetupState &state)
+{
+    const FirstGuest guest(state.spec);
+    const auto isUsed = [&state](const NodeName &node) {
+        return state.of(node).has("volume-size") && !hasVolumeTag(state.of(node), emptyVolumeTag);
+    };
+    if (guest.image.isEmpty() || isInstallationImage(guest)
+        || std::ranges::any_of(state.spec.nodeNames(), isUsed))
+        return {};
+    return {{guest.name}};
+}
 } // namespace
 
 Stage debianGuestStage()
@@ -215,6 +227,7 @@ Stage debianGuestStage()
         .plan = planGuest,
         .undo = undoGuest,
         .allSteps = allGuestSteps,
-        .settings = {guestMemorySetting(), guestBridgeSetting(), guestImageSetting()}};
+        .settings = {guestMemorySetting(), guestBridgeSetting(), guestImageSetting()},
+        .confirmations = guestConfirmations};
 }
 } // namespace Core

@@ -130,7 +130,7 @@ Step startLibvirtStep(const SetupSpec &spec)
         tests.append({node, visibleScript("virsh --connect qemu:///system version"),
                       Message::tr("libvirt does not respond on %1.", {node.text()})});
     }
-    return stepWithStateTests({.title = Message::tr("Start libvirt"), .timeout = 3min}, commands,
+    return stepWithStateTests({.title = Message::tr("Start libvirt"), .timeout = 5min}, commands,
                               tests);
 }
 

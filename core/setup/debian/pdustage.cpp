@@ -144,6 +144,7 @@ Stage pduStage()
             .undo = undoPdu,
             .allSteps = allPduSteps,
             .settings = {pduSetting(), pduOutletSetting(), pduAgentSetting(), pduOptionsSetting()},
-            .passwordLabel = Message::tr("PDU password")};
+            .passwordLabel = Message::tr("PDU password"),
+            .confirmations = bothFenceTestsConfirmations};
 }
 } // namespace Core

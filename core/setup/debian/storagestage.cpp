@@ -334,6 +334,13 @@ std::vector<Step> allStorageSteps(const SetupSpec &spec)
     append(steps, resourceSteps({spec}));
     return steps;
 }
+
+StageConfirmations storageConfirmations(const SetupState &state)
+{
+    if (isUnderPacemaker(state))
+        return {};
+    return diskConfirmations(state, nodesWithoutFact(state, "group-free"));
+}
 } // namespace
 
 Stage debianStorageStage()
@@ -346,7 +353,7 @@ Stage debianStorageStage()
             .plan = planStorage,
             .undo = undoStorage,
             .allSteps = allStorageSteps,
-            .settings
-            = {diskSetting(), guestNameSetting(), guestDiskSetting(), primariesSetting()}};
+            .settings = {diskSetting(), guestNameSetting(), guestDiskSetting(), primariesSetting()},
+            .confirmations = storageConfirmations};
 }
 } // namespace Core

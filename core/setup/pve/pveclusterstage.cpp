@@ -8,6 +8,7 @@
 #include "core/setup/clusterlinks.h"
 #include "core/setup/hoststeps.h"
 #include "core/setup/networkstage.h"
+#include "core/setup/pve/maintenancejoin.h"
 #include "core/setup/pve/pvefacts.h"
 #include "core/setup/pve/pvejoinsteps.h"
 #include "core/setup/pve/pveserversstage.h"
@@ -101,6 +102,12 @@ void checkJoiningNode(const SetupState &state, const NodeName &node, StageReport
 StageReport pveClusterReport(const SetupState &state)
 {
     StageReport report;
+    if (!nodeAwaitingMaintenance(state).isEmpty())
+        return report.withConclusion(StageState::Ready, Message::tr("New node not in maintenance"));
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (state.isPairUp() && state.of(node).has("ha-maintenance"))
+            report.warn("setup.cluster.standby", endMaintenanceAdvice(node));
+    }
     checkConfiguredPair(state, report);
     if (const std::optional<StageReport> running = runningPairReport(state, report))
         return *running;
@@ -109,6 +116,8 @@ StageReport pveClusterReport(const SetupState &state)
     if (!state.isConfigured(founder) || !state.isConfigured(joining)) {
         checkClusterCreator(state, founder, report);
         checkJoiningNode(state, joining, report);
+        if (state.of(founder).has("ha-resources") && !report.isBlocked())
+            checkNoFailbackOnJoin(state, joining, report);
     } else if (!state.isPairUp() && !report.isBlocked()) {
         report.block("setup.pve.offline",
                      Message::tr("The cluster exists, but a node is offline. Check “systemctl "
@@ -128,6 +137,8 @@ StageReport pveClusterReport(const SetupState &state)
 void planPveCluster(const StageRequest &request, ActionPlan &plan)
 {
     const SetupState &state = request.state;
+    if (const NodeName joined = nodeAwaitingMaintenance(state); !joined.isEmpty())
+        return addMaintenanceAfterJoin(state.spec, joined, plan);
     if (state.isPairUp())
         return planRunningPair(request, plan);
     const NodeName founder = clusterCreatorNode(state);
@@ -142,6 +153,16 @@ void planPveCluster(const StageRequest &request, ActionPlan &plan)
              {joining.text(), founder.text()}));
     plan.steps = limitUnattendedUpgradesSteps(request.state);
     append(plan.steps, pveJoinSteps(state, founder));
+    if (state.of(founder).has("ha-resources"))
+        addMaintenanceAfterJoin(state.spec, joining, plan);
+}
+
+StageConfirmations pveJoinConfirmations(const SetupState &state)
+{
+    const NodeName joining = state.spec.peerOf(clusterCreatorNode(state)).name;
+    if (state.isConfigured(joining))
+        return {};
+    return {{joining.text()}};
 }
 } // namespace
 
@@ -158,6 +179,7 @@ Stage pveClusterStage()
             },
         .plan = planPveCluster,
         .undo = nullptr,
-        .allSteps = [](const SetupSpec &spec) { return pveJoinSteps({spec}, spec.nodes[0].name); }};
+        .allSteps = [](const SetupSpec &spec) { return pveJoinSteps({spec}, spec.nodes[0].name); },
+        .confirmations = pveJoinConfirmations};
 }
 } // namespace Core

@@ -36,7 +36,7 @@ Step transientUnitStep(StepInfo info, const MachineCommand &command, const QList
         const Expected<CommandOutput> output = runChecked(shell, on, unit);
         if (!output)
             return tl::unexpected(output.error());
-        const Expected<void> reached = awaitTests(shell, tests, 30s);
+        const Expected<void> reached = awaitTests(shell, tests, 2min);
         if (reached)
             return {};
         const QString text = QString::fromUtf8(output->err).trimmed();

@@ -88,6 +88,14 @@ std::vector<Step> allPveDrillSteps(const SetupSpec &spec)
     return newPveGuest(spec).id == 0 ? std::vector<Step>()
                                      : manualDrillSteps(spec, "watch ha-manager status");
 }
+
+StageConfirmations pveDrillConfirmations(const SetupState &state)
+{
+    const std::optional<PveSetupGuest> guest = chosenPveGuest(state);
+    if (guest && pveMigrationStage().check(state).state == StageState::Done)
+        return {{guest->node.text()}};
+    return bothNodesConfirmations(state);
+}
 } // namespace
 
 Stage pveDrillStage()
@@ -99,6 +107,7 @@ Stage pveDrillStage()
             .check = checkPveDrill,
             .plan = planPveDrill,
             .undo = undoPveDrill,
-            .allSteps = allPveDrillSteps};
+            .allSteps = allPveDrillSteps,
+            .confirmations = pveDrillConfirmations};
 }
 } // namespace Core

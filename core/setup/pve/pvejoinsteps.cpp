@@ -3,6 +3,7 @@
 #include "core/setup/pve/pvejoinsteps.h"
 
 #include "core/clusterconf/corosyncrecipes.h"
+#include "core/setup/pve/maintenancejoin.h"
 #include "core/setup/pve/pvecommands.h"
 
 namespace Core
@@ -41,7 +42,7 @@ Step pvecmCreateStep(const SetupSpec &spec, const SetupNode &founder)
         + linkOptions(founder, spec.hasReplicationLink());
     return transientUnitStep(
         {.title = Message::tr("Create the cluster on %1", {founder.name.text()}),
-         .timeout = 3min,
+         .timeout = 5min,
          .pointOfNoReturn = true},
         {founder.name, commandLine(args)},
         {{founder.name, visibleScript(quorateScript),
@@ -113,7 +114,7 @@ Step joinStep(const SetupNode &founder, const SetupNode &joining, bool withSecon
     const Command joined = visibleScript(joinedScript, {joining.name.text()});
     const Message apart = Message::tr("%1 has not joined the cluster.", {joining.name.text()});
     return transientUnitStep({.title = Message::tr("Join %1 to the cluster", {joining.name.text()}),
-                              .timeout = 5min,
+                              .timeout = 10min,
                               .pointOfNoReturn = true},
                              {joining.name, commandLine(args)},
                              {{founder.name, joined, apart}, {joining.name, joined, apart}});
@@ -132,6 +133,8 @@ std::vector<Step> pveJoinSteps(const SetupState &state, const NodeName &founder)
     steps.push_back(exchangeKeysStep(spec.node(founder), spec.peerOf(founder).name));
     if (!exists)
         steps.push_back(pvecmCreateStep(spec, spec.node(founder)));
+    if (survey.has("ha-resources"))
+        steps.push_back(recordPendingMaintenanceStep(founder, spec.peerOf(founder).name));
     // A node must join with the links that the cluster has. A missing one is added afterwards.
     const bool hasSecondLink
         = exists ? corosyncLinkNumbers(survey.corosyncConf).size() > 1 : spec.hasReplicationLink();

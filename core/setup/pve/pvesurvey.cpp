@@ -13,8 +13,8 @@ namespace
 {
 constexpr auto pveImageSurvey
     = R"sh(if [ -n "$image" ] && ! ls /etc/pve/nodes/*/*/"$guest.conf" >/dev/null; then
-  case $image in /*) ;; *) image=$(timeout 10 pvesm path "$image");; esac
-  fact image-size "$(timeout 10 qemu-img info "$image" | sed -n 's/^virtual size: .*(\([0-9]*\) bytes)$/\1/p')"
+  case $image in /*) ;; *) image=$(timeout 45 pvesm path "$image");; esac
+  fact image-size "$(timeout 45 qemu-img info "$image" | sed -n 's/^virtual size: .*(\([0-9]*\) bytes)$/\1/p')"
 fi
 )sh";
 
@@ -34,7 +34,7 @@ QByteArray pveSurvey(const SetupSpec &spec, const NodeName &machine)
     script += "guest=" + quoted(spec.settings[guestIdSetting()])
         + "\nimage=" + quoted(spec.settings[guestImageSetting()]) + '\n' + pveImageSurvey;
     if (const QString pool = spec.settings[zfsPoolSetting()]; !pool.isEmpty())
-        script += R"(if [ -z "$suspended" ] && ! timeout 10 zpool list )" + quoted(pool)
+        script += R"(if [ -z "$suspended" ] && ! timeout 45 zpool list )" + quoted(pool)
             + " >/dev/null; then\n" + unusedDiskSurvey(spec.node(machine).settings[diskSetting()])
             + "fi\n";
     return script;

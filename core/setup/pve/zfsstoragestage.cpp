@@ -216,6 +216,11 @@ std::vector<Step> allZfsStorageSteps(const SetupSpec &spec)
     steps.push_back(addStorageStep(spec));
     return steps;
 }
+
+StageConfirmations poolConfirmations(const SetupState &state)
+{
+    return diskConfirmations(state, nodesWithoutPool(state));
+}
 } // namespace
 
 QString replicatedStorageOf(const SetupState &state)
@@ -244,6 +249,7 @@ Stage zfsStorageStage()
             .plan = planZfsStorage,
             .undo = undoZfsStorage,
             .allSteps = allZfsStorageSteps,
-            .settings = {zfsPoolSetting(), diskSetting()}};
+            .settings = {zfsPoolSetting(), diskSetting()},
+            .confirmations = poolConfirmations};
 }
 } // namespace Core

@@ -218,6 +218,14 @@ std::vector<Step> allCmanSteps(const SetupSpec &spec)
     planCman({{spec}, {}}, plan);
     return plan.steps;
 }
+
+StageConfirmations cmanConfirmations(const SetupState &state)
+{
+    const NodeName &second = state.spec.nodes[1].name;
+    if (state.of(second).has("cluster-conf"))
+        return {};
+    return {{second.text()}};
+}
 } // namespace
 
 StateTest bothNodesJoinedTest(const NodeName &node)
@@ -236,6 +244,7 @@ Stage cmanStage()
             .check = checkCman,
             .plan = planCman,
             .undo = nullptr,
-            .allSteps = allCmanSteps};
+            .allSteps = allCmanSteps,
+            .confirmations = cmanConfirmations};
 }
 } // namespace Core::Pve3

@@ -166,6 +166,11 @@ std::vector<Step> allDrbdSteps(const SetupSpec &spec)
         planStorage({state, {}}, plan);
     return plan.steps;
 }
+
+StageConfirmations partitionConfirmations(const SetupState &state)
+{
+    return diskConfirmations(state, nodesToPartition(state));
+}
 } // namespace
 
 Stage drbdStage()
@@ -179,6 +184,7 @@ Stage drbdStage()
             .plan = planStorage,
             .undo = nullptr,
             .allSteps = allDrbdSteps,
-            .settings = {diskSetting(), drbdPolicySetting()}};
+            .settings = {diskSetting(), drbdPolicySetting()},
+            .confirmations = partitionConfirmations};
 }
 } // namespace Core::Pve3

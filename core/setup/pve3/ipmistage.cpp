@@ -322,6 +322,7 @@ Stage ipmiStage()
             .plan = planIpmi,
             .undo = undoIpmi,
             .allSteps = allIpmiSteps,
-            .settings = bmcSettings()};
+            .settings = bmcSettings(),
+            .confirmations = bothFenceTestsConfirmations};
 }
 } // namespace Core::Pve3

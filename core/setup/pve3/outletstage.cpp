@@ -309,6 +309,7 @@ Stage outletStage()
             .undo = undoOutlets,
             .allSteps = allOutletSteps,
             .settings = {pduSetting(), pduOutletSetting(), pduAgentSetting(), pduOptionsSetting()},
-            .passwordLabel = Message::tr("PDU password")};
+            .passwordLabel = Message::tr("PDU password"),
+            .confirmations = bothFenceTestsConfirmations};
 }
 } // namespace Core::Pve3

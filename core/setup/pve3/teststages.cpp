@@ -128,6 +128,13 @@ std::vector<Step> allDrillSteps(const SetupSpec &spec)
                     second.bmcHost, second.bmcUser)),
             await(first, second)};
 }
+
+StageConfirmations failoverTestConfirmations(const SetupState &state)
+{
+    if (const NodeName host = guestHost(state); hasPassedNetworkDrill(state) && !host.isEmpty())
+        return {{host.text()}};
+    return bothNodesConfirmations(state);
+}
 } // namespace
 
 QList<JobPart> extendMigrationJob(const Stage &stage, const StageRequest &request,
@@ -161,6 +168,7 @@ Stage failoverTestStage()
             .check = checkDrill,
             .plan = planDrills,
             .undo = nullptr,
-            .allSteps = allDrillSteps};
+            .allSteps = allDrillSteps,
+            .confirmations = failoverTestConfirmations};
 }
 } // namespace Core::Pve3

@@ -311,6 +311,14 @@ std::vector<Step> allVmSteps(const SetupSpec &spec)
     addHaSteps(state, plan);
     return plan.steps;
 }
+
+StageConfirmations vmConfirmations(const SetupState &state)
+{
+    if (isUnderHa(state) || isGuestCreated(state) || !firstGuestExists(state)
+        || !isDiskImage(state.spec))
+        return {};
+    return {{guestIdOf(state.spec)}};
+}
 } // namespace
 
 QByteArray vmSurvey(const SetupSpec &spec)
@@ -362,6 +370,7 @@ Stage vmStage()
             .undo = undoVm,
             .allSteps = allVmSteps,
             .settings = {guestIdSetting(), guestNameSetting(), guestMemorySetting(),
-                         guestDiskSetting(), guestBridgeSetting(), guestImageSetting()}};
+                         guestDiskSetting(), guestBridgeSetting(), guestImageSetting()},
+            .confirmations = vmConfirmations};
 }
 } // namespace Core::Pve3

@@ -76,7 +76,7 @@ void TstActionOptions::stoppingAServiceRequiresConfirmInAdditionToYes()
     const Expected<Approval> refused = obtainApproval(plan, options);
     QVERIFY(!refused);
     QVERIFY(logText(refused.error().what).endsWith(u"--confirm \"node2\""));
-    options.confirm = u"node2"_s;
+    options.confirm = QStringList{u"node2"_s};
     QVERIFY(obtainApproval(plan, options));
 }
 
@@ -104,7 +104,7 @@ void TstActionOptions::theYesOptionDoesNotOverrideAnInterlock()
 void TstActionOptions::theConfirmOptionSuppliesTheTextForAnOverride()
 {
     ActionOptions options = confirmedOptions();
-    options.confirm = u"node2"_s; // checked by the engine
+    options.confirm = QStringList{u"node2"_s}; // checked by the engine
     const Expected<Approval> approval = obtainApproval(fenceAcknowledgementPlan(), options);
     QVERIFY(approval);
     QCOMPARE(approval->typed, u"node2"_s);

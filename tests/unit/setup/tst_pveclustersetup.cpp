@@ -30,6 +30,13 @@ Pair readyToJoin()
     }
     return pair;
 }
+
+Pair withSecondNodeReinstalled()
+{
+    Pair pair = readyToJoin().fact(pve1, "pmxcfs-online", "1");
+    pair.surveys[pve1].corosyncConf = Pair("cluster").of(pve1).corosyncConf;
+    return pair.fact(pve1, "ha-resources", QByteArray("vm: 100\n").toBase64().constData());
+}
 } // namespace
 
 class TstPveClusterSetup : public QObject
@@ -127,6 +134,38 @@ private slots:
     {
         const Pair pair = readyToJoin().edit("ha-resources", {}, "vm: 100\n");
         QCOMPARE(findings(pair.plan("cluster")), "setup.pve.ha");
+    }
+
+    void aNodeThatJoinsHaGuestsEntersMaintenance()
+    {
+        const ActionPlan plan = withSecondNodeReinstalled().plan("cluster");
+        const QByteArray text = commands(plan);
+        const qsizetype join = text.indexOf("pvecm add");
+        QVERIFY(join > 0 && text.first(join).contains("pending-maintenance pve2"));
+        QVERIFY(
+            text.mid(join).contains("pve1# ha-manager crm-command node-maintenance enable pve2"));
+        QVERIFY(findings(plan, Severity::Warning).contains("setup.cluster.standby"));
+        QVERIFY(!commands(readyToJoin().plan("cluster")).contains("maintenance"));
+    }
+
+    void aJoinIsNotDoneBeforeItsMaintenance()
+    {
+        Pair pair = Pair("complete").fact(pve1, "record", "pending-maintenance:pve2");
+        QVERIFY(commands(pair.plan("cluster")).contains("node-maintenance enable pve2"));
+        pair.fact(pve1, "record", "").fact(pve2, "ha-maintenance", "yes");
+        QCOMPARE(findings(pair.plan("cluster")), "setup.done");
+        QCOMPARE(findings(pair.plan("cluster"), Severity::Warning), "setup.cluster.standby");
+    }
+
+    void aJoinThatWouldAttractGuestsIsRefused()
+    {
+        const auto blockersWith = [](const char *rule) {
+            return findings(
+                withSecondNodeReinstalled().fact(pve1, "ha-preference", rule).plan("cluster"));
+        };
+        QCOMPARE(blockersWith("a pve2"), "setup.pve.failback");
+        QCOMPARE(blockersWith("a pve1,pve2:1"), "setup.pve.failback");
+        QCOMPARE(blockersWith("a pve1:2,pve2:2\nb pve1"), "");
     }
 
     void aNodeOfAnotherClusterIsRefused()

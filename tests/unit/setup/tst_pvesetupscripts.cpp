@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/nodescript.h"
 #include "core/setup/pmxcfsfile.h"
+#include "core/setup/pve/maintenancejoin.h"
 #include "core/setup/pve/pvejoinsteps.h"
 #include "core/setup/pve/pvesurvey.h"
 #include "core/setup/pve/replicationsteps.h"
@@ -138,6 +140,42 @@ private slots:
         pair.surveys[pve1].facts = parseSurveyFacts(out);
         QCOMPARE(chosenPveGuest(pair).value_or(PveSetupGuest()).name, u"web"_s);
         QCOMPARE(pveRecord(pair, u"drill-100"_s), u"131 1798330000"_s);
+    }
+
+    void theSurveyListsTheRulesThatMoveGuestsBack()
+    {
+        FolderNodes nodes;
+        nodes.write(pve1, "/etc/pve/ha/groups.cfg",
+                    "group: a\n\tnodes pve2\n\tnofailback 1\n\ngroup: b\n\tnodes "
+                    "pve2:2,pve1\n\tnofailback 0\n");
+        nodes.write(
+            pve1, "/etc/pve/ha/rules.cfg",
+            "node-affinity: c\n\tdisable\n\tnodes pve2\n\nnode-affinity: d\n\tnodes pve2\n");
+        nodes.tool("getent", {});
+        const QString script
+            = u"fact() { :; }; holds() { :; }\n"_s + nodeScript(u"survey-pve-node.sh"_s);
+        QCOMPARE(nodes.run(pve1, scriptCommand(script))->out,
+                 "ha-preference b pve2:2,pve1\nha-preference d pve2\n");
+    }
+
+    void maintenanceIsRequestedOnlyForAnOnlineNode()
+    {
+        ActionPlan plan;
+        addMaintenanceAfterJoin(specWith({}).value(), pve2, plan);
+        const Step &step = plan.steps.front();
+        FolderNodes nodes;
+        nodes.tool("ha-manager", {});
+        const auto setState = [&nodes](const QByteArray &state) {
+            nodes.write(pve1, "/etc/pve/ha/manager_status",
+                        "{\"node_status\":{\"pve1\":\"online\",\"pve2\":\"" + state + "\"}}");
+        };
+        setState("unknown");
+        QVERIFY(!step.execute(nodes));
+        setState("online");
+        QVERIFY(step.execute(nodes));
+        QVERIFY(!step.verify(nodes));
+        setState("maintenance");
+        QVERIFY(step.verify(nodes));
     }
 
     void aLostConnectionLeavesTheOldFileInPmxcfs()

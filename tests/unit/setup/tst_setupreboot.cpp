@@ -56,9 +56,9 @@ private slots:
 
     void theFenceTestWaitsForALateReplicationLink()
     {
-        RebootedPair pair(3);
+        RebootedPair pair(30);
         QVERIFY(planOfFenceTest().steps.back().verify(pair));
-        QCOMPARE(pair.progressReports.size(), 3);
+        QCOMPARE(pair.progressReports.size(), 30);
     }
 
     void eachStepHasRecoveryAdvice()

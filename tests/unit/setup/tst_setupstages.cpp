@@ -188,6 +188,15 @@ private slots:
         }
     }
 
+    void theFenceDelayNamesItsNodeWherePacemakerAllowsIt()
+    {
+        SetupState state = SetupSample::state("cluster");
+        QVERIFY(createDeviceStep(state, n1).info.preview.contains(u"value=\"n1:5s\""));
+        QVERIFY(!createDeviceStep(state, n2).info.preview.contains(u"pcmk_delay_base"));
+        state.surveys[n1].crmMon = PacemakerStatus{.version = u"2.0.5-ba59be7122"_s};
+        QVERIFY(createDeviceStep(state, n1).info.preview.contains(u"value=\"5s\""));
+    }
+
     void thePasswordIsRequiredAndNeverShown()
     {
         const SetupState state = SetupSample::state("cluster");
