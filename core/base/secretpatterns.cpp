@@ -12,6 +12,35 @@ QString secretNamePattern()
            uR"(|(?:api|access|secret)[_-]?key|(?:api|access|auth|session)[_-]?token))"_s;
 }
 
+namespace
+{
+// Each of these is followed by a secret.
+constexpr QStringView shortSecretOption = uR"((?:\b|_)(?:pass|pwd|token|psk)=)";
+constexpr QStringView cifsUserOption = uR"(\buser(?:name)?=[^ ,%"]+%)";
+constexpr QStringView urlUser = uR"(://[^ /:@"]*:)";
+constexpr QStringView authorizationHeader = uR"(Authorization: *\w+[ =])";
+
+QList<QRegularExpression> embeddedSecretForms()
+{
+    // A number after "token=" is corosync's timeout.
+    const QStringList patterns{
+        uR"((\svalue=")(?=[^"\n]*(?:%1))[^"\n]+)"_s.arg(embeddedSecretPattern()),
+        uR"((%1|%2|%3)(?!(?<=token=)\d+(?![\w-]))[^\s"'<>]+)"_s.arg(
+            shortSecretOption, cifsUserOption, authorizationHeader),
+        uR"((%1)[^\s/"]+(?=@))"_s.arg(urlUser), uR"re(("token"\s*:\s*")[^"\n]+)re"_s};
+    QList<QRegularExpression> forms;
+    for (const QString &pattern : patterns)
+        forms << QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption);
+    return forms;
+}
+} // namespace
+
+QString embeddedSecretPattern()
+{
+    return uR"(%1(?:&quot;)? *[=:]|--%1 |%2|%3|%4[^ /"]+@|%5|ipmitool[^"]* -[Pky])"_s.arg(
+        secretNamePattern(), shortSecretOption, cifsUserOption, urlUser, authorizationHeader);
+}
+
 const QList<QRegularExpression> &otherSecretForms()
 {
     static const QList<QRegularExpression> forms = [] {
@@ -33,7 +62,7 @@ const QList<QRegularExpression> &otherSecretForms()
         for (const QString &option : {u"-P"_s, u"-k"_s, u"-y"_s}) // the password and the Kg key
             all << QRegularExpression(
                 uR"((ipmitool\b[^\n]*?\s%1\s*["']?)%2)"_s.arg(option, anyValue));
-        return all;
+        return all + embeddedSecretForms();
     }();
     return forms;
 }

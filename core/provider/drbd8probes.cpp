@@ -28,35 +28,9 @@ for r in $n; do
 done
 )";
 
-// Prints each file after a line with its name. The text after "shared-secret" never leaves the
-// machine: it is removed up to its semicolon, even across lines, or to the end of a comment. The
-// mawk of Debian 7 lacks [[:space:]].
-constexpr auto withoutSecret = R"('
-FNR==1 { print "#binome-file " substr(FILENAME, cut + 1); hide = 0 }
-{
- s = $0; o = ""
- while (s != "") {
-  if (hide) {
-   if (match(s, /^([^";]|"[^"]*")*;/)) { s = substr(s, RLENGTH); hide = 0 } else s = ""
-  } else if (match(s, /shared-secret/)) {
-   o = o substr(s, 1, RSTART + RLENGTH - 1) " \"***\""
-   hide = o !~ /^[ \t]*#/
-   s = hide ? substr(s, RSTART + RLENGTH) : ""
-  } else { o = o s; s = "" }
- }
- print o
-}' )";
-
 QByteArray configScript(const MachineContext &context)
 {
-    const QByteArray folder = quotedRootPath(context, QStringLiteral("/etc"));
-    return "c=" + folder + "; l=" + quotedRootPath(context, QStringLiteral("/var/lib/linstor.d"))
-        + R"(
-[ -r "$c/drbd.conf" ] || { echo "cannot read $c/drbd.conf" >&2; exit 1; }
-set -- "$c/drbd.conf"
-for f in "$c"/drbd.d/* "$l"/*; do [ -f "$f" ] && set -- "$@" "$f"; done
-awk -v cut=)"
-        + QByteArray::number(context.rootPrefix.toUtf8().size()) + ' ' + withoutSecret + "\"$@\"\n";
+    return "root=" + quoted(context.rootPrefix) + '\n' + nodeScript(u"drbd-config.sh"_s).toUtf8();
 }
 
 QByteArray logScript(const MachineContext &context)

@@ -22,6 +22,7 @@ private slots:
     void drbdSecretStaysOnTheMachine_data();
     void drbdSecretStaysOnTheMachine();
     void drbdSecretWithAnOpenQuote();
+    void onlyIncludedFilesAreRead();
     void drbdGenerationsScript_data() { addShells(); }
     void drbdGenerationsScript();
     void drbdLogScript_data() { addShells(); }
@@ -82,6 +83,22 @@ void TstDrbdScripts::drbdConfigScript()
                         "#binome-file /etc/drbd.d/a reed.res\nresource reed {\n protocol C; }\n"));
     const Patch patch = patchOf(answer(probe, run.output));
     QCOMPARE(valueOf<DrbdConfig>(patch)->resources.size(), 1);
+}
+
+void TstDrbdScripts::onlyIncludedFilesAreRead()
+{
+    const Box box;
+    box.write(QStringLiteral("/etc/drbd.conf"),
+              "include \"drbd.d/*.res\"; # include \"drbd.d/*\";\n");
+    box.write(QStringLiteral("/etc/drbd.d/linstor.res"),
+              "include\n \"/var/lib/linstor.d/*.res\";\n");
+    box.write(QStringLiteral("/etc/drbd.d/tls.key"), "hush\n");
+    box.write(QStringLiteral("/var/lib/linstor.d/auth.json"), "hush\n");
+    box.write(QStringLiteral("/var/lib/linstor.d/pm-1.res"), "resource pm-1 { }\n");
+    const QString probe = QStringLiteral("drbd-config");
+    const Run run = box.run(probe, QStringLiteral("dash"));
+    QVERIFY2(!run.output.contains("hush"), run.output.constData());
+    QCOMPARE(valueOf<DrbdConfig>(patchOf(answer(probe, run.output)))->resources.size(), 1);
 }
 
 void TstDrbdScripts::drbdSecretStaysOnTheMachine_data()

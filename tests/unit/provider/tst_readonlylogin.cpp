@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/log.h"
+#include "core/base/secretpatterns.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
@@ -152,6 +154,48 @@ private slots:
         const RestrictedMachine node;
         QCOMPARE(node.sudo(u"cibadmin"_s, {u"--erase"_s}).exitCode, 126);
         QCOMPARE(node.calls(), QByteArray());
+    }
+
+    void theLoginHasThePatternsOfTheConsole()
+    {
+        const QStringList lines
+            = QString::fromUtf8(contentsAt(source(u"resources/node/binome-query"_s))).split(u'\n');
+        const QString script = lines.filter(QRegularExpression(u"^secret_"_s)).join(u'\n')
+            + uR"(; printf %s "$secret_inside")"_s;
+        QProcess shell;
+        shell.start(u"sh"_s, {u"-c"_s, script});
+        QVERIFY(shell.waitForFinished());
+        QCOMPARE(shell.readAllStandardOutput(),
+                 embeddedSecretPattern().toUtf8().replace("(?:", "("));
+    }
+
+    void secretsInsideValuesAreMasked()
+    {
+        QByteArray cib = R"(<nvpair name="options" value="credentials=/etc/cifs,bypass=1"/>)";
+        QByteArray expected = cib;
+        for (const char *value :
+             {"username=backup,password=hush,ro", "host=a password = 'x hush'", "user=a,pass=hush",
+              "username=a%hush", "postgres://a:hush@db/x", "--password hush", "-e API_KEY=hush",
+              "Uid=a;Pwd=hush", "/ping?token=hush", "Authorization: Bearer hush"}) {
+            cib += "\n<nvpair name=\"options\" value=\"" + QByteArray(value) + "\"/>";
+            expected += "\n<nvpair name=\"options\" value=\"***\"/>";
+            QVERIFY2(!redacted(value).contains("hush"), value);
+        }
+        const RestrictedMachine node;
+        node.setOutput(u"cibadmin"_s, cib);
+        QCOMPARE(node.sudo(u"binome-query"_s, {u"cibadmin"_s, u"--query"_s}).output.trimmed(),
+                 expected);
+        QCOMPARE(redacted(cib), expected);
+    }
+
+    void aMaskedReportKeepsItsExitStatus()
+    {
+        const RestrictedMachine node;
+        node.box.command(u"real/crm_mon"_s,
+                         "echo '<failure exitreason=\"-o pass=hush\"/>'; exit 102");
+        const Run run = node.sudo(u"binome-query"_s, {u"crm_mon"_s, u"--as-xml"_s});
+        QCOMPARE(run.output, "<failure exitreason=\"***\"/>\n");
+        QCOMPARE(run.exitCode, 102);
     }
 
     void secretsAndTheEnvironmentAreNotPassedOn()

@@ -37,6 +37,7 @@ QStringList textsWithASecret()
                       u"totem {\n#\tkey: hunter2\n}\n"_s,
                       u"totem {\n key: secret=hunter2\n}\n"_s,
                       u"totem.key (str) = hunter2"_s,
+                      u"{\"token\": \"hunter2\"}"_s,
                       u"shared-secret \"a hunter2\";"_s,
                       u"ipmitool -P 'a hunter2' -y hunter2 -k hunter2 power status"_s};
     for (const char *name :
