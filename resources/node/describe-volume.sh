@@ -26,6 +26,7 @@ describeVolume() {
   connection=$(timeout 10 drbdadm cstate "$resource" | grep -vx Unconfigured | head -n 1)
   [ -z "$connection" ] || disks=$(timeout 10 drbdadm dstate "$1")
   printf 'target %s\nconnection %s\ndisks %s\n' "$1" "$connection" "$disks"
+  [ ! -e "$BINOME_ROOT/var/lib/linstor.d/$resource.res" ] || echo "linstor yes"
   [ "$disks" != UpToDate/UpToDate ] || return 0
   backing=$(drbdadm sh-ll-dev "$1") minor=$(drbdadm sh-minor "$1")
   printf 'backing %s\nminor %s\nmetadata %s\n' "$backing" "$minor" "$(drbdadm sh-md-idx "$1")"

@@ -33,6 +33,18 @@ QList<VolumeReplacement> failedVolumesOf(const SetupState &state, const NodeName
     return failed;
 }
 
+bool isLinstorVolume(const VolumeReplacement &volume)
+{
+    return volume.failed.isManagedByLinstor || volume.good.isManagedByLinstor;
+}
+
+Message linstorRefusal(const VolumeReplacement &volume)
+{
+    return Message::tr("LINSTOR manages %1, so Binôme does not replace its disk. Repair the "
+                       "storage pool, then recreate the replica with LINSTOR.",
+                       {volume.failed.target});
+}
+
 BackingKind layoutOf(const VolumeReplacement &volume)
 {
     static const QRegularExpression stacked(uR"(\A/dev/(mapper/|md|dm-|disk/by-id/(dm|md)-))"_s);
@@ -114,7 +126,12 @@ private:
 void ReplacementPlanner::selectVolumes(const QList<VolumeReplacement> &failed)
 {
     std::optional<VolumeReplacement> firstToCreate;
+    const bool hasOtherVolumes = !std::ranges::all_of(failed, isLinstorVolume);
     for (VolumeReplacement volume : failed) {
+        if (hasOtherVolumes && isLinstorVolume(volume)) {
+            m_report.warn("replace.linstor", linstorRefusal(volume));
+            continue;
+        }
         const BackingContent content = volume.failed.content;
         volume.reusesBacking
             = (content == BackingContent::Blank || content == BackingContent::NewMetadata)
@@ -133,6 +150,8 @@ void ReplacementPlanner::selectVolumes(const QList<VolumeReplacement> &failed)
 
 void ReplacementPlanner::checkVolume(const VolumeReplacement &volume)
 {
+    if (isLinstorVolume(volume))
+        return m_report.block("replace.linstor", linstorRefusal(volume));
     const SurveyedVolume &failed = volume.failed;
     const SurveyedVolume &good = volume.good;
     const bool agrees = !failed.isConnected() || failed.state.peerDisk == DiskState::UpToDate;

@@ -182,6 +182,7 @@ SurveyedVolume parseVolume(QByteArrayView output)
     volume.holdsLvm = facts.has("holds-lvm");
     volume.content = backingContentOf(facts, volume.generation);
     volume.isOnNewDisk = facts.has("on-new-disk");
+    volume.isManagedByLinstor = facts.has("linstor");
     return volume;
 }
 

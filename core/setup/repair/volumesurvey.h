@@ -42,6 +42,7 @@ struct SurveyedVolume {
     bool isUp = false;
     DrbdadmState state;
     bool isOnNewDisk = false;
+    bool isManagedByLinstor = false;
     bool reportsResync = false; // DRBD 9 does not show a resync in the connection state
     int minor = 0;
     QString backing;

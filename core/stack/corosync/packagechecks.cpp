@@ -59,6 +59,26 @@ void checkRemovals(ActionPlan &plan, const NodeName &node, const PackageSurvey &
                          {node.text(), shortList(others)}));
 }
 
+// A controller refuses the satellites of another version. The revision of the package does not
+// count.
+void checkLinstorVersion(ActionPlan &plan, const NodeName &node, const PackageSurvey &survey)
+{
+    for (const PackageChange &change : survey.changes) {
+        const QString from = change.from.section(u'-', 0, 0);
+        const QString to = change.to.section(u'-', 0, 0);
+        const bool isServer = change.name == u"linstor-satellite"
+            || change.name == u"linstor-controller" || change.name == u"linstor-common";
+        if (!isServer || from.isEmpty() || to.isEmpty() || from == to)
+            continue;
+        warn(plan, "update.linstor",
+             Message::tr("This upgrades LINSTOR on %1 from %2 to %3. Guests may fail to start or "
+                         "migrate until the controller and all satellites have the same version. "
+                         "Upgrade LINSTOR on all its machines first, including the tiebreaker",
+                         {node.text(), from, to}));
+        return;
+    }
+}
+
 void checkUpgradeSpace(ActionPlan &plan, const NodeName &node, const PackageSurvey &survey)
 {
     for (auto free = survey.freeSpace.cbegin(); free != survey.freeSpace.cend(); ++free) {
@@ -146,6 +166,7 @@ void checkPackageChanges(ActionPlan &plan, const NodeName &node, const PackageSu
                               {node.text(), change.name, change.to}));
     }
     checkRemovals(plan, node, survey);
+    checkLinstorVersion(plan, node, survey);
     if (!survey.changes.isEmpty())
         checkUpgradeSpace(plan, node, survey);
 }

@@ -65,6 +65,17 @@ class TstReplaceDisk : public QObject
 {
     Q_OBJECT
 private slots:
+    void aLinstorResourceIsRefused()
+    {
+        for (const SetupState &state :
+             {Failed::state("linstor yes\n" + Failed::blankBacking),
+              Failed::state(Failed::missing, "linstor yes\n" + Failed::good)}) {
+            const ActionPlan plan = replacementPlan(state);
+            QVERIFY(plan.blocked() && plan.steps.empty());
+            QCOMPARE(plan.findings.first().id, u"replace.linstor"_s);
+        }
+    }
+
     void theNewDiskMustHaveTheSectorSizeOfThePeer()
     {
         const QByteArrayList sizes{"disk-sector-size 512\n", "disk-sector-size 4096\n"};

@@ -160,6 +160,17 @@ private slots:
         VERIFY_MENTIONS(updateFindings(plan), "Eject it first");
     }
 
+    void aNewLinstorVersionIsAWarning()
+    {
+        UpdatedPair cluster;
+        cluster.nodes[pve1].facts += "Inst linstor-satellite [1.33.1-1] (1.33.1-2 LINBIT [all])\n";
+        QVERIFY(!updateFindings(cluster.plan()).contains(u"LINSTOR"));
+        cluster.nodes[pve2].facts += "Inst linstor-satellite [1.33.1-1] (1.34.0-1 LINBIT [all])\n";
+        const ActionPlan plan = cluster.plan();
+        QVERIFY(!plan.blocked());
+        VERIFY_MENTIONS(updateFindings(plan), "LINSTOR on pve2 from 1.33.1 to 1.34.0");
+    }
+
     void unsafeUpgradesAreBlocked_data()
     {
         QTest::addColumn<QByteArray>("fact");
