@@ -238,6 +238,7 @@ std::chrono::seconds alertDelayOf(const Problem &problem)
     case ResourceFailed:
     case IoSuspended:
     case QuorumLost:
+    case NewerWrites:
         return pollsAgreeWithin;
     case ResourceStopped:
         return guestRestartsWithin;

@@ -30,18 +30,34 @@ std::optional<std::chrono::milliseconds> dataAgeOf(const IncidentOutage &outage)
     return std::chrono::seconds(std::max<qint64>(0, outage.replicaAt.secsTo(outage.from)));
 }
 
-void noteReplicaRestarts(IncidentRecord &record)
+Message replicaRestartsText(const IncidentRecord &record)
 {
     const auto count = std::ranges::count_if(
         record.outages, [](const IncidentOutage &outage) { return outage.replicaAt.isValid(); });
     if (count == 0)
-        return;
+        return {};
     const IncidentOutage &oldest = *std::ranges::max_element(record.outages, {}, dataAgeOf);
     const std::chrono::milliseconds age = dataAgeOf(oldest).value_or(std::chrono::seconds(0));
-    record.dataLoss = DataLoss::Some;
-    record.dataLossDetail = count == 1
+    return count == 1
         ? Message::tr("%1 restarted on data %2 old", {guestTitle(record, oldest.guest), age})
         : Message::tr("%1 guests restarted on data up to %2 old", {qint64(count), age});
+}
+
+Message withNewerWritesHint(const Message &loss)
+{
+    return Message::tr("%1. The old node may hold newer writes until replication erases them. To "
+                       "pause a job: pvesr disable JOB",
+                       {MessageList{loss}});
+}
+
+void noteReplicaRestarts(IncidentRecord &record)
+{
+    const Message restarts = replicaRestartsText(record);
+    if (restarts.isEmpty())
+        return;
+    record.dataLoss = DataLoss::Some;
+    // A drill gives up these writes, and replicates over them itself.
+    record.dataLossDetail = record.drill.isEmpty() ? withNewerWritesHint(restarts) : restarts;
 }
 
 const IncidentRecord *lastReplicaFailover(const QList<IncidentRecord> &records)

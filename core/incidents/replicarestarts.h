@@ -12,6 +12,10 @@ namespace Core
 std::optional<std::chrono::milliseconds> dataAgeOf(const IncidentOutage &outage);
 // Sets the record's data loss if any of its outages ended on a replica.
 void noteReplicaRestarts(IncidentRecord &record);
+// The age of the data that guests restarted on, without advice. Empty if no age is known.
+Message replicaRestartsText(const IncidentRecord &record);
+// Adds that the lost writes may still be on the old node.
+Message withNewerWritesHint(const Message &loss);
 // The latest record with such an outage, or null. `records` has the latest first.
 const IncidentRecord *lastReplicaFailover(const QList<IncidentRecord> &records);
 

@@ -41,7 +41,8 @@ bool isDeviceSetting(const KeyValue &pair)
 {
     if (isNumberedKey({"usb"}, pair.key))
         return !hasOption(pair.value, "spice|host=spice");
-    if (isNumberedKey({"hostpci", "serial", "parallel"}, pair.key))
+    if (isNumberedKey({"hostpci", "serial", "parallel"}, pair.key)
+        || pair.key == QByteArrayView("ivshmem"))
         return true;
     return isDrive(pair.key) && Cursor(pair.value).until(',') == QByteArrayView("cdrom");
 }

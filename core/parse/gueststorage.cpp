@@ -88,11 +88,15 @@ void takeDrive(QList<GuestDisk> &disks, int guest, const KeyValue &drive, int li
 
 // The volumes that a migration includes besides the disks (qemu-server, QemuServer.pm,
 // foreach_volid).
-void takeExtraVolume(GuestStorage &found, int guest, QByteArrayView line, int number)
+void takeExtraVolume(GuestStorage &found, int guest, QByteArrayView line, int number,
+                     QByteArrayView section)
 {
+    const qsizetype known = found.kept.size();
     if (const std::optional<KeyValue> pair = keyValue(line);
         pair && (isVolume(pair->key) || pair->key == QByteArrayView("vmstate")))
         takeDrive(found.kept, guest, *pair, number);
+    if (found.kept.size() > known)
+        found.kept.last().inSnapshot = !beginsWithOneOf(section, "[PENDING]|[pve:|[special:");
 }
 
 void takeGuestLine(GuestStorage &found, int guest, QByteArrayView line, int number)
@@ -144,12 +148,22 @@ GuestStartup withPendingLines(int guest, const GuestFileSections &file)
     return {merged.disks, merged.settings.value(guest)};
 }
 
-QList<GuestReplication> guestReplicationsIn(const QList<PveSection> &sections)
+Storage storageInSection(const PveSection &section)
 {
-    QList<GuestReplication> jobs;
+    return {.id = section.name,
+            .type = section.type,
+            .volumeGroup = section.value("vgname"),
+            .shared = section.isTrue("shared"),
+            .nodes = section.nodes(),
+            .disabled = section.isTrue("disable"),
+            .dataset = section.type == u"zfspool" ? section.value("pool") : QString(),
+            .contents
+            = section.value("content").replace(u' ', u',').split(u',', Qt::SkipEmptyParts)};
+}
+
+void takeReplicationJobs(GuestStorage &found, const QList<PveSection> &sections)
+{
     for (const PveSection &section : sections) {
-        if (!section.value("remove_job").isEmpty())
-            continue;
         GuestReplication job{.guest = section.name.section(u'-', 0, 0).toInt(), // "local: 100-0"
                              .target = NodeName(section.value("target")),
                              .disabled = section.isTrue("disable"),
@@ -157,9 +171,8 @@ QList<GuestReplication> guestReplicationsIn(const QList<PveSection> &sections)
                              .isOurs = section.value("comment").startsWith(u"binome-")};
         if (const QString schedule = section.value("schedule"); !schedule.isEmpty())
             job.schedule = schedule;
-        jobs << job;
+        (section.value("remove_job").isEmpty() ? found.copies : found.removedCopies) << job;
     }
-    return jobs;
 }
 } // namespace
 
@@ -171,7 +184,7 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
         QList<PveSection> copies;
         QMap<int, GuestFileSections> guestFiles;
         int inSection = 0; // the guest whose first snapshot or other section has been reached
-        bool isPending = false; // whether that section is the pending one
+        QByteArrayView section; // the header of that section
         for (Lines lines(text); lines.nextNonBlank();) {
             lines.limit(found.disks.size() + found.kept.size() + found.settings.size()
                         + storages.size() + copies.size());
@@ -189,13 +202,13 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
                 takeLine(isStorageFile ? storages : copies, line.text);
             } else if (cursor.peek() == '[') {
                 inSection = *guest;
-                isPending = beginsWithOneOf(line.text, "[PENDING]|[pve:pending]");
+                section = line.text;
             } else if (inSection != *guest) {
                 takeGuestLine(found, *guest, line.text, line.number);
                 guestFiles[*guest].current << line;
             } else {
-                takeExtraVolume(found, *guest, line.text, line.number);
-                if (isPending)
+                takeExtraVolume(found, *guest, line.text, line.number, section);
+                if (beginsWithOneOf(section, "[PENDING]|[pve:pending]"))
                     guestFiles[*guest].pending << line;
             }
         }
@@ -204,14 +217,8 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
                 found.pending.insert(item.key(), withPendingLines(item.key(), *item));
         }
         for (const PveSection &item : std::as_const(storages))
-            found.storages << Storage{item.name,
-                                      item.type,
-                                      item.value("vgname"),
-                                      item.isTrue("shared"),
-                                      item.nodes(),
-                                      item.isTrue("disable"),
-                                      item.type == u"zfspool" ? item.value("pool") : QString()};
-        found.copies = guestReplicationsIn(copies);
+            found.storages << storageInSection(item);
+        takeReplicationJobs(found, copies);
         return found;
     });
 }

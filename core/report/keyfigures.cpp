@@ -4,6 +4,7 @@
 
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
+#include "core/incidents/replicarestarts.h"
 
 #include <algorithm>
 
@@ -43,6 +44,8 @@ Message dataLossFigureText(const IncidentRecord &incident)
         return Message::tr("None");
     if (incident.dataLoss == DataLoss::Unknown)
         return Message::tr("Unknown");
+    if (Message restarts = replicaRestartsText(incident); !restarts.isEmpty())
+        return restarts;
     return incident.dataLossDetail.isEmpty() ? Message::tr("Yes, amount unknown")
                                              : incident.dataLossDetail;
 }

@@ -55,6 +55,6 @@ QString DataAgeModel::summary() const
     if (m_failover.outages.isEmpty())
         return {};
     return tr("Failover of %1: %2")
-        .arg(Words::moment(m_failover.from), Core::rendered(m_failover.dataLossDetail));
+        .arg(Words::moment(m_failover.from), Core::rendered(Core::replicaRestartsText(m_failover)));
 }
 } // namespace Gui

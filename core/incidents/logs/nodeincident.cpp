@@ -43,9 +43,9 @@ void noteUndatedReplicaRestarts(IncidentRecord &record, const QList<LoggedOutage
     if (guests.isEmpty())
         return;
     record.dataLoss = DataLoss::Some;
-    record.dataLossDetail
-        = Message::tr("Restarted on a replica, without the writes since the last replication: %1",
-                      {guestTitles(record, guests)});
+    record.dataLossDetail = withNewerWritesHint(
+        Message::tr("Restarted on a replica, without the writes since the last replication: %1",
+                    {guestTitles(record, guests)}));
 }
 
 void noteUnknownReachability(IncidentRecord &record)

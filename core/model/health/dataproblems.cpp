@@ -8,6 +8,7 @@
 #include "core/model/facts/guests.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/diskproblems.h"
+#include "core/model/health/newerwrites.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/savedcopies.h"
@@ -289,6 +290,7 @@ DataHealth dataHealthOf(const ClusterSnapshot &snapshot, const QList<Replication
                           + replicaProblems(copies, jobs, downEvidence, snapshot)
                           + poolProblems(nonFatalPools) + failingDiskProblems(snapshot),
                       .good = noReplicationVerdict()};
+    addNewerWritesProblems(health.problems, snapshot);
     if (!replication.isEmpty())
         health.good = inSyncVerdict(replication);
     else if (const std::optional<Verdict> ofJobs = replicationJobsVerdict(jobs, snapshot))

@@ -148,6 +148,8 @@ bool explains(const Problem &cause, const Problem &effect)
         return isLostFailover(effect);
     case SavedCopy:
         return effect.kind == GuestDown && effect.guest == cause.guest;
+    case NewerWrites:
+        return effect.guest == cause.guest && isAnyOf(effect, {Replica, GuestCannotFailOver});
     case Pool:
         return followsFromPool(cause, effect);
     case RunsTwice:

@@ -6,6 +6,7 @@
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/divergence.h"
 #include "core/model/health/drbdfencing.h"
+#include "core/model/health/newerwrites.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/memorycheck.h"
@@ -215,7 +216,11 @@ void Takeover::checkReplicaJob(GuestFate &fate, const NodeName &to) const
         = assessReplicationJob(*replicationJobTo(fate.id, to, *m_files), m_snapshot);
     fate.evidence << job.evidence;
     const QList<Argument> arguments{to.text(), MessageList{job.detail}};
-    if (job.state == ReplicaState::Unknown)
+    if (!job.hasReplica && mayHaveNewerWrites(fate.id, m_snapshot))
+        worsenOutcome(fate, Fate::RestartsOnOldData, "rule 13",
+                      QT_TRANSLATE_NOOP("Core", "%1 has only the data from before the failover"),
+                      {to.text()});
+    else if (job.state == ReplicaState::Unknown)
         worsenOutcome(fate, Fate::Unknown, "rule 13", job.detail.source, job.detail.args);
     else if (!job.hasReplica)
         worsenOutcome(fate, Fate::StaysDown, "rule 20",

@@ -5,6 +5,7 @@
 #include "core/action/guest/migrateroom.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/nodetask.h"
+#include "core/stack/pve/moveobstacles.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvesteps.h"
 
@@ -33,16 +34,11 @@ QList<Storage> storagesOf(const GuestDraft &draft)
     return used;
 }
 
-void checkDisks(GuestDraft &draft, const NodeName &target)
+void reportOfflineCopy(GuestDraft &draft, const NodeName &target)
 {
     QStringList copied;
     for (const Storage &storage : storagesOf(draft)) {
-        if (!isEnabledOn(storage, target))
-            draft.block("migrate.storage",
-                        Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
-                                    {target.text(), storage.id}),
-                        "P29");
-        else if (!isShared(storage))
+        if (!isShared(storage))
             copied << storage.id;
     }
     if (copied.isEmpty() || noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
@@ -95,7 +91,11 @@ void checkOfflineMove(GuestDraft &draft, const NodeName &target)
                               : Message::tr("%1 is already running on %2", args));
     const Move move{draft.guest.id, draft.name(), source, target};
     checkLockAndDevices(draft.plan, move, draft.snapshot);
-    checkDisks(draft, target);
+    if (!draft.plan.blocked())
+        checkGuestCanMove(draft.plan, draft.guest, target,
+                          isStopped ? MoveMode::Stopped : MoveMode::Restart, draft.snapshot);
+    if (!draft.plan.blocked())
+        reportOfflineCopy(draft, target);
 }
 
 ActionPlan planOfflineMove(const Verb &verb, const ClusterSnapshot &snapshot)

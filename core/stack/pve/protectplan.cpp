@@ -12,6 +12,7 @@
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/stack/pve/jobsteps.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/pvemembership.h"
 #include "core/stack/pve/replicateplan.h"
 
@@ -164,6 +165,7 @@ void addFirstReplications(ProtectDraft &draft)
                 && assessReplicationJob(*existing, draft.snapshot).state == ReplicaState::Current))
             continue;
         checkJobPools(draft, guest.id, draft.files);
+        warnOfErasedWrites(draft.plan, guest.id, draft.snapshot);
         if (!existing)
             draft.add(createJobStep(job, protectedJobInterval, u"binome-protect"_s));
         else if (existing->disabled)
@@ -236,6 +238,7 @@ void addReplicaDeletion(ProtectDraft &draft, const GuestView &guest)
                Message::tr("The replica of %1 on %2 will be deleted. Its disks on %3 are kept",
                            {guestName(guest), draft.peerOf(guest).text(), guest.home.text()}));
     draft.requireTypedName(QString::number(draft.verb.vmid));
+    warnOfErasedWrites(draft.plan, guest.id, draft.snapshot);
     Step step = deleteJobStep(plannedJobOf(draft, guest));
     step.info.isSkippable = true;
     draft.add(onlyIf(both(guestAssignedCondition(guest.id, guest.home), isOriginalHealthy),

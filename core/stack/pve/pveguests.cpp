@@ -7,6 +7,7 @@
 #include "core/stack/corosync/managedguest.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/moveobstacles.h"
 #include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvesteps.h"
@@ -124,12 +125,9 @@ HaGoal goalOfMove(ManagedDraft &draft, const NodeName &target, bool live)
         return goal;
     const QString names = namesOf(guestsOfServices(followers, draft.snapshot));
     draft.warn("service.followers", Message::tr("HA will also migrate these guests: %1", {names}));
-    for (HaServiceGoal follower : planHaMoves(draft.plan, followers, target, draft.snapshot)) {
-        follower.staysUp = follower.staysUp && live;
-        goal.services << follower;
-    }
-    if (!live) // the followers get the same command
-        expectRestart(draft.plan, guestsOfServices(followers, draft.snapshot), target);
+    // The followers get the same command.
+    goal.services << planHaMoves(draft.plan, followers, target, draft.snapshot,
+                                 live ? MoveMode::Live : MoveMode::Restart);
     return goal;
 }
 
@@ -144,8 +142,11 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
     draft.checkMove(target);
     checkHaTarget(draft.plan, target, draft.snapshot);
     checkRules(draft, target);
+    checkGuestCanMove(draft.plan, draft.guest, target, live ? MoveMode::Live : MoveMode::Restart,
+                      draft.snapshot);
     const bool copies = copiesDisks(draft.guest.id, draft.node(), draft.snapshot);
-    if (copies && !noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
+    if (copies && !draft.plan.blocked()
+        && !noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))
         draft.warn("migrate.copied",
                    Message::tr("The local disks of %1 will first be copied from %2 to %3, which "
                                "can take a long time",

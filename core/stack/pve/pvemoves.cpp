@@ -8,6 +8,7 @@
 #include "core/action/safety/safestate.h"
 #include "core/model/facts/firstof.h"
 #include "core/stack/pve/guestlocks.h"
+#include "core/stack/pve/moveobstacles.h"
 #include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvedrain.h"
@@ -28,6 +29,11 @@ ActionPlan planLiveMigration(const Verb &verb, const GuestView &guest,
         return plan;
     const Move move{verb.vmid, guestName(guest), plan.touches.constFirst(),
                     plan.touches.constLast()};
+    checkGuestCanMove(plan, guest, move.target, MoveMode::Live, snapshot);
+    if (plan.blocked()) {
+        plan.steps.clear();
+        return plan;
+    }
     // Insert the pre-check after the step that checks the nodes.
     plan.steps.insert(plan.steps.begin() + 1, preflightStep(move, false));
     if (noteReplicatedDisks(plan, guest, move.target, snapshot))
@@ -97,7 +103,8 @@ void checkCapacityForVms(NodeDraft &draft, const QList<GuestView> &guests, const
     ActionPlan checked;
     checkTargetCapacity(checked, moves, draft.snapshot);
     checked.findings.removeIf([](const Finding &finding) {
-        return finding.id == u"migrate.asked" || finding.id == u"migrate.locked";
+        return finding.id == u"migrate.asked" || finding.id == u"migrate.locked"
+            || finding.id == u"migrate.devices";
     });
     addFindingsOnce(draft.plan, checked.findings);
 }

@@ -76,21 +76,6 @@ HaGoal maintenanceGoal(const NodeName &node, bool enabled)
     return goal;
 }
 
-// A restart can use the peer's copy of a CD image, but a migration refuses a local one.
-void warnAboutLocalMedia(const LeavingNode &leaving)
-{
-    for (const GuestView &guest : guestsOfServices(leaving.movable, leaving.snapshot)) {
-        const LocalDisks disks = localDisksOf(guest.id, leaving.peer, leaving.snapshot);
-        for (const GuestDisk &disk : disks.unreplicated) {
-            if (disk.volume.startsWith(u"iso/"))
-                warn(leaving.plan, "node.media",
-                     Message::tr("Drive %1 of %2 has local media mounted (%3). Eject it first",
-                                 {disk.slot, guestName(guest),
-                                  QString(disk.storage + u':' + disk.volume)}));
-        }
-    }
-}
-
 HaGoal planMaintenanceEntry(const LeavingNode &leaving)
 {
     ActionPlan &plan = leaving.plan;
@@ -121,7 +106,6 @@ HaGoal planMaintenanceEntry(const LeavingNode &leaving)
         Message::tr("These guests will move to %1 and return to their original node afterwards: %2",
                     {peer, leaving.namesOf(leaving.movable)}));
     checkHaTarget(plan, leaving.peer, leaving.snapshot);
-    warnAboutLocalMedia(leaving);
     goal.services = planHaMoves(plan, leaving.movable, leaving.peer, leaving.snapshot);
     goal.workers << leaving.peer;
     return goal;

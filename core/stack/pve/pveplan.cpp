@@ -13,6 +13,7 @@
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/protectplan.h"
 #include "core/stack/pve/pvedrill.h"
 #include "core/stack/pve/pveguests.h"
@@ -42,6 +43,20 @@ ActionPlan planPlainGuest(const Verb &verb, const ClusterSnapshot &snapshot)
              .text
              = Message::tr("The guest is on the failed node %1. To start it on %2, take it over",
                            {node.text(), peerOf(snapshot, node).text()})});
+    return plan;
+}
+
+template <PlanOfVerb planner>
+ActionPlan withReturningNodeWarning(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    using enum VerbKind;
+    ActionPlan plan = planner(verb, snapshot);
+    const bool boots = verb.kind == PowerOn || verb.kind == PowerCycle || verb.kind == PowerReset;
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (verb.kind == ColdStart || (boots && node == verb.node)
+            || plan.changes.nodes.value(node) == NodeChange::Joins)
+            warnOfResumedReplication(plan, node, snapshot);
+    }
     return plan;
 }
 
@@ -123,12 +138,12 @@ PlanOfVerb pvePlannerFor(VerbKind kind)
         {planPlainGuest, guestVerbKinds()},
         {planReplicate, {Replicate}},
         {planPveUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
-        {planPveWholeCluster, {StopBoth, ColdStart}},
+        {withReturningNodeWarning<planPveWholeCluster>, {StopBoth, ColdStart}},
         {withLockHandling<planHaGuestVerb>, {Relocate, DisableService}},
         {planHaGuestVerb, haGuestVerbKinds()},
     };
     if (isCorosyncNodeVerb(kind))
-        return planPvePower;
+        return withReturningNodeWarning<planPvePower>;
     return isDrbdPlanVerb(kind) ? planDrbd : planOf(kind, plans);
 }
 

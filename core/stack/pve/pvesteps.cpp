@@ -72,22 +72,25 @@ QList<GuestView> guestsOfServices(const QList<ServiceName> &services,
 }
 
 QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &services,
-                                 const NodeName &target, const ClusterSnapshot &snapshot)
+                                 const NodeName &target, const ClusterSnapshot &snapshot,
+                                 MoveMode modeOfVms)
 {
     if (services.isEmpty())
         return {};
+    const auto modeOf = [modeOfVms](const ServiceName &service) {
+        return isContainerService(service) ? MoveMode::Restart : modeOfVms;
+    };
     QList<HaServiceGoal> goals;
-    QList<ServiceName> containers;
-    for (const ServiceName &service : services) {
+    for (const ServiceName &service : services)
         goals << HaServiceGoal{
-            .service = service, .node = target, .staysUp = !isContainerService(service)};
-        if (isContainerService(service))
-            containers << service;
+            .service = service, .node = target, .staysUp = modeOf(service) == MoveMode::Live};
+    const QList<GuestView> guests = guestsOfServices(services, snapshot);
+    for (const GuestView &guest : guests) {
+        const MoveMode mode = modeOf(guest.service->name);
+        (mode == MoveMode::Live ? expectMigration : expectRestart)(plan, {guest}, target);
+        checkGuestCanMove(plan, guest, target, mode, snapshot);
     }
-    expectMigration(plan, guestsOfServices(services, snapshot), target);
-    expectRestart(plan, guestsOfServices(containers, snapshot), target);
-    checkIncomingGuestData(plan, guestsOfServices(services, snapshot), target,
-                           plan.touches.value(0, target).text(), snapshot);
+    checkIncomingGuestData(plan, guests, target, plan.touches.value(0, target).text(), snapshot);
     return goals;
 }
 

@@ -5,6 +5,7 @@
 #include "core/action/steps/steps.h"
 #include "core/model/facts/guests.h"
 #include "core/stack/pve/hawatch.h"
+#include "core/stack/pve/moveobstacles.h"
 
 // Helpers shared by the Proxmox VE node and guest planners.
 namespace Core
@@ -24,7 +25,8 @@ QList<GuestView> guestsOfServices(const QList<ServiceName> &services,
 // The manager moves these services to `target`: VMs live, containers with a restart. Adds the
 // impact and the checks of their data to the plan, and returns their end state.
 QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &services,
-                                 const NodeName &target, const ClusterSnapshot &snapshot);
+                                 const NodeName &target, const ClusterSnapshot &snapshot,
+                                 MoveMode modeOfVms = MoveMode::Live);
 // Adds a note and returns true if `target` has a replica of each local disk of the guest.
 bool noteReplicatedDisks(ActionPlan &plan, const GuestView &guest, const NodeName &target,
                          const ClusterSnapshot &snapshot);

@@ -7,6 +7,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationstatus.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/replicationrun.h"
 
 #include <QSet>
@@ -128,6 +129,7 @@ ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
         checkNode(draft.plan, source, snapshot);
         checkNode(draft.plan, job->target, snapshot);
         checkJobPools(draft, verb.vmid, files);
+        warnOfErasedWrites(draft.plan, verb.vmid, snapshot);
         checkJobState(draft, *job, source);
         draft.add(replicateStep(*job, source));
     }

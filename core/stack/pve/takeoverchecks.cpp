@@ -9,6 +9,7 @@
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/forcedquorum.h"
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/replicationjob.h"
 #include "core/stack/pve/haservices.h"
 
 #include <algorithm>
@@ -82,6 +83,15 @@ void reportLostChanges(GuestDraft &draft, const QDateTime &taken, const QDateTim
                            "and replication will overwrite them when %3 returns",
                            {draft.name(), taken, draft.guest.home.text()}),
                lostDataRule);
+    for (const GuestReplication &job : replicationJobsOf(draft.snapshot)) {
+        if (job.guest == draft.guest.id && !job.disabled)
+            draft.note(
+                "takeover.pause",
+                Message::tr(
+                    "To keep those changes, pause replication before %1 returns: pvesr disable %2",
+                    {draft.guest.home.text(), job.id}),
+                lostDataRule);
+    }
     const std::chrono::milliseconds age(std::max<qint64>(taken.msecsTo(now), 0));
     draft.note("takeover.age", Message::tr("The replica is %1 old", {age}), lostDataRule);
 }

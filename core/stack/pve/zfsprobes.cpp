@@ -27,15 +27,13 @@ QByteArray zfsPoolsScript(const MachineContext &context)
     return zfsScriptStart(context) + nodeScript(u"zfs-pools.sh"_s).toUtf8();
 }
 
-// Listing snapshots is slow, and is needed only while a source node cannot report its jobs.
 QByteArray zfsReplicasScript(const MachineContext &context)
 {
-    return zfsScriptStart(context) + R"sh(grep -qs '"online": *0' "$pve/.members" || exit 0
-grep -qs '^local:' "$pve/replication.cfg" || exit 0
+    return zfsScriptStart(context) + R"sh(grep -qs '^local:' "$pve/replication.cfg" || exit 0
 grep -qs SUSPENDED "$k"/*/state && exit 0
-snapshots=$(zfs list -H -t snapshot -o name) || exit
-printf '%s\n' "$snapshots" | grep -F @__replicate_ || [ $? = 1 ]
-)sh";
+exec perl -e )sh"
+        + quoted(nodeScript(u"zfs-replicas.pl"_s)) + " -- " + quoted(context.rootPrefix) + ' '
+        + quoted(context.name.text());
 }
 } // namespace
 

@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Shows each state for a minute, and returns the last incident.
+// Shows each state for a minute, and returns the last incident with an outage.
 IncidentRecord incidentAfter(const QList<ClusterSnapshot> &states)
 {
     QDateTime now = PvePair::at().addSecs(-60);
@@ -31,7 +31,9 @@ IncidentRecord incidentAfter(const QList<ClusterSnapshot> &states)
             monitor.update(shown, {});
         }
     }
-    return monitor.incidents().records().value(0);
+    QList<IncidentRecord> records = monitor.incidents().records();
+    records.removeIf([](const IncidentRecord &record) { return record.outages.isEmpty(); });
+    return records.value(0);
 }
 
 // pve2 has failed with guest 101. The console keeps the last facts of pve2.
@@ -70,7 +72,9 @@ private slots:
         const IncidentRecord record
             = incidentAfter({ZfsPair().snapshot(), withoutPve2(false), withoutPve2(true)});
         QCOMPARE(record.dataLoss, DataLoss::Some);
-        QCOMPARE(logText(record.dataLossDetail), u"101 restarted on data 5 min old"_s);
+        QCOMPARE(logText(record.dataLossDetail),
+                 u"101 restarted on data 5 min old. The old node may hold newer writes "
+                 "until replication erases them. To pause a job: pvesr disable JOB"_s);
         QCOMPARE(record.outages.value(0).replicaAt, PvePair::at().addSecs(-300));
         QCOMPARE(incidentFromJson(incidentToJson(record))->outages, record.outages);
     }
@@ -107,7 +111,8 @@ private slots:
                                  {.guest = u"101"_s, .from = down, .replicaAt = down.addSecs(-840)},
                                  {.guest = u"102"_s, .from = down}}};
         noteReplicaRestarts(record);
-        QCOMPARE(logText(record.dataLossDetail), u"2 guests restarted on data up to 14 min old"_s);
+        QCOMPARE(logText(record.dataLossDetail).section(u'.', 0, 0),
+                 u"2 guests restarted on data up to 14 min old"_s);
     }
 };
 

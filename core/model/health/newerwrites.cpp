@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/newerwrites.h"
+
+#include "core/base/command.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// A migration hands the job's state to the new node, and a failover does not. So the node has a
+// replication snapshot that none of its own runs accounts for.
+bool usesReceivedReplica(const Machine &owner, const ZfsReplica &replica)
+{
+    const VmPlacements *placements = freshFact(owner, owner.placements);
+    const PveReplicationRuns *runs = freshFact(owner, owner.pveReplicationRuns);
+    if (!placements || !runs)
+        return false;
+    const VmPlacement *placement = firstWith(*placements, &VmPlacement::id, replica.guest);
+    return placement && placement->node == owner.name
+        && std::ranges::none_of(*runs, [&replica](const PveReplicationRun &run) {
+               return run.guest == replica.guest && (run.last || run.lastTry == replica.takenAt);
+           });
+}
+
+// The guest's move can be reported before the job's state, which the scheduler may even discard.
+bool hasMigratedSinceReplica(const Machine &oldNode, const ZfsReplica &replica)
+{
+    if (!oldNode.pveTasks.value)
+        return false;
+    return std::ranges::any_of(*oldNode.pveTasks.value, [&](const PveTask &task) {
+        if (task.guest != replica.guest || (task.type != u"qmigrate" && task.type != u"vzmigrate"))
+            return false;
+        if (task.state == PveTaskState::Running)
+            return isMachineReachable(oldNode);
+        return (task.state == PveTaskState::Succeeded || task.state == PveTaskState::Warnings)
+            && task.ended >= replica.takenAt;
+    });
+}
+
+std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &node,
+                                                 const ZfsReplica &replica,
+                                                 const ClusterSnapshot &snapshot)
+{
+    const Machine &owner = node.machine;
+    const GuestReplication *job
+        = firstWith(node.reported.copies, &GuestReplication::guest, replica.guest);
+    if (!job || !usesReceivedReplica(owner, replica))
+        return std::nullopt;
+    // The scheduler reverses the job up to a minute after the failover.
+    const NodeName oldNode = job->target == owner.name ? peerOf(snapshot, owner.name) : job->target;
+    if (oldNode.isEmpty() || hasMigratedSinceReplica(machineOf(snapshot, oldNode), replica))
+        return std::nullopt;
+    return FailedOverGuest{
+        .job = *job,
+        .guestName = longGuestName(job->guest, node.reported.settings.value(job->guest).name),
+        .oldNode = oldNode,
+        .owner = owner.name,
+        .evidence = {owner.zfsReplicas.evidence, owner.pveReplicationRuns.evidence}};
+}
+
+QString pvesrCommandsFor(const QString &action, const QList<FailedOverGuest> &all)
+{
+    QStringList commands;
+    for (const FailedOverGuest &writes : all)
+        commands << QString::fromUtf8(shellLine({u"pvesr"_s, {action, writes.job.id}}));
+    return commands.join(u"; ");
+}
+
+Problem newerWritesProblem(const FailedOverGuest &writes, const Message &advice)
+{
+    const QString oldNode = writes.oldNode.text();
+    Problem problem{.kind = ProblemKind::NewerWrites,
+                    .subject = QString::number(writes.job.guest),
+                    .verdict = VerdictKind::Data,
+                    .title = Message::tr("Newer writes at risk: %1", {writes.guestName}),
+                    .consequence
+                    = Message::tr("%1 failed over to its replica on %3, so %2 may hold newer "
+                                  "writes. The next replication or migration to %2 erases them",
+                                  {writes.guestName, oldNode, writes.owner.text()}),
+                    .evidence = writes.evidence,
+                    .nextStep = advice,
+                    .node = writes.oldNode,
+                    .guest = writes.job.guest};
+    if (!writes.job.disabled)
+        problem.summary
+            = Message::tr("%1 may hold newer writes, which the next replication erases", {oldNode});
+    return problem;
+}
+} // namespace
+
+QList<FailedOverGuest> newerWritesOf(const ClusterSnapshot &snapshot)
+{
+    QList<FailedOverGuest> all;
+    for (const NodeFact<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
+        // The last list is used even if the probe fails, because only a run ends the risk.
+        for (const ZfsReplica &replica : node.machine.zfsReplicas.value.value_or(ZfsReplicas())) {
+            if (const auto guest = failedOverGuestOf(node, replica, snapshot))
+                all << *guest;
+        }
+    }
+    return all;
+}
+
+bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(
+        reportsOfFact(snapshot, &Machine::guestStorage), [&](const NodeFact<GuestStorage> &node) {
+            const ZfsReplicas replicas = node.machine.zfsReplicas.value.value_or(ZfsReplicas());
+            const ZfsReplica *replica = firstWith(replicas, &ZfsReplica::guest, guest);
+            return replica && failedOverGuestOf(node, *replica, snapshot);
+        });
+}
+
+Message newerWritesAdvice(const QList<FailedOverGuest> &all)
+{
+    const QString oldNode = all.first().oldNode.text();
+    const QString owner = all.first().owner.text();
+    QList<FailedOverGuest> scheduled = all;
+    scheduled.removeIf([](const FailedOverGuest &writes) { return writes.job.disabled; });
+    if (scheduled.isEmpty())
+        return Message::tr("Replication is paused. Copy the data that you need from the volumes on "
+                           "%1, then run on %2: %3",
+                           {oldNode, owner, pvesrCommandsFor(u"enable"_s, all)});
+    return Message::tr("To keep the newer writes, pause replication until you have copied the "
+                       "volumes on %1. Run on %2: %3",
+                       {oldNode, owner, pvesrCommandsFor(u"disable"_s, scheduled)});
+}
+
+void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot)
+{
+    const QList<FailedOverGuest> all = newerWritesOf(snapshot);
+    for (const FailedOverGuest &writes : all) {
+        // The guests of a node share one alert, which must name all of their jobs.
+        QList<FailedOverGuest> ofNode = all;
+        ofNode.removeIf(
+            [&writes](const FailedOverGuest &other) { return other.oldNode != writes.oldNode; });
+        const Message advice = newerWritesAdvice(ofNode);
+        for (Problem &problem : problems) {
+            if (problem.kind == ProblemKind::Replica && problem.guest == writes.job.guest)
+                problem.nextStep = advice;
+        }
+        // The verdict shows the first of its worst problems.
+        problems.insert(
+            std::ranges::find(std::as_const(problems), ProblemKind::Replica, &Problem::kind),
+            newerWritesProblem(writes, advice));
+    }
+}
+} // namespace Core

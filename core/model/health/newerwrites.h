@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/facts/clustersnapshot.h"
+#include "core/model/health/problem.h"
+
+// After a failover to a ZFS replica, the old node keeps what the guest wrote since the last
+// replication. Proxmox VE reverses the job, whose next run rolls those volumes back.
+namespace Core
+{
+struct FailedOverGuest {
+    GuestReplication job;
+    QString guestName;
+    NodeName oldNode;
+    NodeName owner; // the node that has the guest now
+    QList<EvidenceRef> evidence;
+};
+
+// The guests that have failed over and have not been replicated since.
+QList<FailedOverGuest> newerWritesOf(const ClusterSnapshot &snapshot);
+bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot); // whether it is one of them
+
+// How to keep the writes, with the commands that pause or resume the jobs. `all` must not be empty.
+Message newerWritesAdvice(const QList<FailedOverGuest> &all);
+
+// Adds a problem for each such guest, and replaces the advice to replicate it again.
+void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot);
+} // namespace Core

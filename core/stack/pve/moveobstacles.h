@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/facts/guests.h"
+#include "core/plan/plan.h"
+
+namespace Core
+{
+enum class MoveMode : quint8 { Live, Restart, Stopped };
+
+// Blocks a move that Proxmox VE would refuse, or after which the guest could not start. Proxmox VE
+// finds most of these obstacles only after it has stopped the guest. Also warns about the
+// replication that the move runs.
+void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName &target,
+                       MoveMode mode, const ClusterSnapshot &snapshot);
+} // namespace Core

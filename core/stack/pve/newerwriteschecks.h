@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+// Warnings for the plans that endanger the writes that a failover has left on the old node.
+namespace Core
+{
+// For a plan that replicates or migrates the guest, or deletes its replica. If writes are at risk,
+// the plan also requires a typed confirmation.
+void warnOfErasedWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot);
+
+// For a plan that brings a node back into the cluster, where replication resumes by itself.
+void warnOfResumedReplication(ActionPlan &plan, const NodeName &node,
+                              const ClusterSnapshot &snapshot);
+} // namespace Core
