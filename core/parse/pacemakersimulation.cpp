@@ -3,6 +3,7 @@
 #include "core/parse/pacemakersimulation.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/parse/cibresources.h"
 #include "core/parse/cursor.h"
 #include "core/parse/pacemaker.h"
 #include "core/parse/xmltext.h"
@@ -217,6 +218,18 @@ Expected<PacemakerFencer> parsePacemakerFencer(QByteArrayView text)
                 fencer.ownBmcAddress = QString::fromUtf8(section.body.trimmed());
         }
         return fencer;
+    });
+}
+
+Expected<PacemakerConfig> parsePacemakerConfig(QByteArrayView text)
+{
+    return parsed([&] {
+        QMap<QByteArray, QByteArray> bodies;
+        for (const ScriptSection &section : scriptSections(text, "cib"))
+            bodies.insert(section.kind, section.body);
+        if (!bodies.contains("configuration"))
+            return PacemakerConfig();
+        return readCibResources(bodies.value("configuration"), bodies.value("domain-disks"));
     });
 }
 } // namespace Core

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/model/facts/pacemakerconfig.h"
 #include "core/model/facts/pacemakerfencer.h"
 #include "core/model/facts/pacemakersimulation.h"
 
@@ -22,4 +23,7 @@ Expected<PacemakerTrial> parsePacemakerTrial(QByteArrayView text);
 // Sections: "cib" (selected lines of the CIB), "eligible NODE" (`stonith_admin --list NODE`) and
 // "bmc" (an address).
 Expected<PacemakerFencer> parsePacemakerFencer(QByteArrayView text);
+// Further sections of the same output: "configuration" and "domain-disks"; see readCibResources().
+// A recording may lack them, and then has no resources.
+Expected<PacemakerConfig> parsePacemakerConfig(QByteArrayView text);
 } // namespace Core

@@ -52,7 +52,7 @@ std::optional<bool> runsAccordingToPacemaker(const Machine &node, int id,
     const HaService *service = serviceOf(id, snapshot, &evidence);
     if (!service || (service->owner && !snapshot.machines.contains(*service->owner)))
         return std::nullopt; // Pacemaker may use a different name for the node
-    if (service->owner != node.name)
+    if (service->owner != node.name || service->state == ServiceState::Starting)
         return false;
     const Members *members = freshFact(snapshot, evidence.machine, &Machine::members);
     const Member *member = members ? firstWith(*members, &Member::name, node.name) : nullptr;

@@ -14,6 +14,7 @@
 #include "core/model/facts/guesttask.h"
 #include "core/model/facts/hostsettings.h"
 #include "core/model/facts/linkstats.h"
+#include "core/model/facts/pacemakerconfig.h"
 #include "core/model/facts/pacemakerfencer.h"
 #include "core/model/facts/pacemakersimulation.h"
 #include "core/model/facts/powerorder.h"
@@ -243,6 +244,7 @@ struct Machine {
     Observed<ZfsPoolReports> zfsReports; // empty while a pool is suspended
     Observed<ZfsReplicas> zfsReplicas; // only while a node is offline, or after a failover
     Observed<PacemakerStatus> pacemaker; // source of `ha`
+    Observed<PacemakerConfig> pacemakerConfig;
     Observed<PacemakerPins> pacemakerPins;
     Observed<PacemakerPredictions> pacemakerPredictions;
     // The predictions are based on `pacemaker`; derived by applied().

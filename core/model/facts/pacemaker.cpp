@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/facts/pacemaker.h"
 
-#include "core/model/facts/vm.h"
+#include <algorithm>
 
 namespace Core
 {
@@ -12,6 +12,8 @@ ServiceState genericServiceState(const PacemakerResource &resource)
 {
     if (resource.blocked || resource.failed)
         return ServiceState::Failed;
+    if (resource.pending == u"Starting")
+        return ServiceState::Starting;
     switch (resource.role) {
     case PacemakerRole::Started:
     case PacemakerRole::Promoted:
@@ -33,6 +35,7 @@ ServiceState genericServiceState(const PacemakerResource &resource)
     }
     return ServiceState::Unknown;
 }
+} // namespace
 
 PacemakerResource promotedRoleOf(const QString &clone, const PacemakerStatus &status)
 {
@@ -46,7 +49,9 @@ PacemakerResource promotedRoleOf(const QString &clone, const PacemakerStatus &st
         role.managed = role.managed && (copy.managed || copy.blocked);
         if (copy.target == PacemakerRole::Stopped || copy.target == PacemakerRole::Unpromoted)
             role.target = PacemakerRole::Stopped;
-        if (copy.pending == u"Promoting" && !role.active)
+        const bool isPromoting
+            = copy.role == PacemakerRole::Promoting || copy.pending == u"Promoting";
+        if (isPromoting && !role.active)
             role.role = PacemakerRole::Promoting;
         if (copy.role != PacemakerRole::Promoted)
             continue;
@@ -62,16 +67,34 @@ PacemakerResource promotedRoleOf(const QString &clone, const PacemakerStatus &st
     }
     return role;
 }
-} // namespace
 
 bool isFenceDevice(const PacemakerResource &resource)
 {
     return resource.agent.startsWith(QStringLiteral("stonith:"));
 }
 
+bool isReplicatedStorage(const PacemakerResource &resource)
+{
+    return resource.agent.endsWith(u":drbd");
+}
+
+bool hasPendingOperation(const PacemakerResource &resource)
+{
+    using enum PacemakerRole;
+    constexpr std::array transitions{Starting, Stopping, Migrating, Promoting, Demoting};
+    return !resource.pending.isEmpty() || std::ranges::count(transitions, resource.role) > 0;
+}
+
+bool hasStarted(const PacemakerResource &resource)
+{
+    return !resource.nodes.isEmpty() && resource.role != PacemakerRole::Starting
+        && resource.pending != u"Starting";
+}
+
 bool isGuest(const PacemakerResource &resource)
 {
-    return !isFenceDevice(resource) && !resource.copied && !resource.onRemote;
+    return !isFenceDevice(resource) && !isReplicatedStorage(resource) && !resource.copied
+        && !resource.onRemote;
 }
 
 QList<PacemakerResource> guestResources(const PacemakerStatus &status)
@@ -79,7 +102,7 @@ QList<PacemakerResource> guestResources(const PacemakerStatus &status)
     QList<PacemakerResource> guests = status.resources;
     for (const QString &clone : status.promotableClones) {
         const PacemakerResource role = promotedRoleOf(clone, status);
-        if (role.nodes.size() <= 1)
+        if (role.nodes.size() <= 1 && !status.promotedMax.contains(clone))
             guests << role;
     }
     guests.removeIf([](const PacemakerResource &resource) { return !isGuest(resource); });
@@ -133,6 +156,29 @@ HaStatus haStatusOf(const PacemakerStatus &reported)
         status.services << service;
     }
     return status;
+}
+
+RunningGuests runningGuestsFromStatus(const NodeName &node, const PacemakerStatus &status)
+{
+    RunningGuests running;
+    for (const PacemakerResource &resource : guestResources(status)) {
+        if (resource.nodes.contains(node) && hasStarted(resource))
+            running.ids << idFromGuestName(resource.id);
+    }
+    std::ranges::sort(running.ids);
+    return running;
+}
+
+QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &status)
+{
+    QList<Vm> guests;
+    for (const PacemakerResource &resource : guestResources(status)) {
+        const bool runs = resource.nodes.contains(node) && hasStarted(resource);
+        guests << Vm{.id = idFromGuestName(resource.id),
+                     .name = VmName(resource.id),
+                     .state = runs ? GuestState::Running : GuestState::Stopped};
+    }
+    return guests;
 }
 
 PacemakerRole pacemakerRole(QStringView word)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/facts/service.h"
+#include "core/model/facts/vm.h"
 
 #include <QDateTime>
 #include <QList>
@@ -162,15 +163,25 @@ struct PacemakerStatus {
     QStringList promotableClones;
     QMap<QString, std::chrono::milliseconds> startTimes
         = {}; // time of the last start or promotion, by resource
+    // The clones whose promoted-max is above 1. crm_mon does not show it; see applied().
+    QMap<QString, int> promotedMax = {};
     friend bool operator==(const PacemakerStatus &, const PacemakerStatus &) = default;
 };
 
 bool isFenceDevice(const PacemakerResource &resource);
+// Whether the resource replicates the disks of other resources.
+bool isReplicatedStorage(const PacemakerResource &resource);
+// Whether an operation has been requested and has not completed.
+bool hasPendingOperation(const PacemakerResource &resource);
+// Whether its start has completed. Pacemaker lists a node as soon as it requests the start.
+bool hasStarted(const PacemakerResource &resource);
 // Whether the resource serves users and runs on one cluster node. Excludes fence devices and clone
 // instances, which run everywhere.
 bool isGuest(const PacemakerResource &resource);
-// The resources for which isGuest() holds, and the promoted role of each promotable clone as one
-// more resource, named after the clone. A clone that is promoted on several nodes is not a guest.
+// The promoted role of a promotable clone as one resource, named after the clone.
+PacemakerResource promotedRoleOf(const QString &clone, const PacemakerStatus &status);
+// The resources for which isGuest() holds, and the promoted role of each promotable clone. Storage
+// is not a guest, and neither is a clone that may be promoted on several nodes.
 QList<PacemakerResource> guestResources(const PacemakerStatus &status);
 // Strips the clone instance number from a resource id.
 QString baseId(const QString &id);
@@ -181,6 +192,9 @@ QList<PacemakerResource> resourcesNamed(const QString &name, const PacemakerStat
 bool isBanned(const PacemakerResource &resource, const NodeName &node, const PacemakerBan &ban);
 // Converts to the status type shared by all stacks.
 HaStatus haStatusOf(const PacemakerStatus &reported);
+// The guests that their resource agents last found running on the node.
+RunningGuests runningGuestsFromStatus(const NodeName &node, const PacemakerStatus &status);
+QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &status);
 
 constexpr auto fenceAction = stateFromName<FenceAction>;
 constexpr auto fenceOutcome = stateFromName<FenceOutcome>;

@@ -3,6 +3,7 @@
 #include "core/model/facts/patch.h"
 
 #include "core/model/facts/links.h"
+#include "core/model/facts/pacemakerdependencies.h"
 
 #include <QHash>
 
@@ -26,6 +27,21 @@ template <typename T> void replace(Observed<T> &target, const Observed<T> &fact)
         target = fact;
     else
         target.error = fact.error;
+}
+
+// promoted-max decides which clones are guests, and comes from another probe than the status.
+void applyPromotionLimits(Machine &machine)
+{
+    if (!machine.pacemaker.value || !machine.pacemakerConfig.value)
+        return;
+    PacemakerStatus &status = *machine.pacemaker.value;
+    const QMap<QString, int> limits = promotionLimitsOf(*machine.pacemakerConfig.value);
+    if (status.answer.code != 0 || status.promotedMax == limits)
+        return;
+    status.promotedMax = limits;
+    machine.ha.value = haStatusOf(status);
+    machine.running.value = runningGuestsFromStatus(machine.name, status);
+    machine.vms.value = namedGuests(machine.name, status);
 }
 
 struct FactApplier {
@@ -98,6 +114,7 @@ void applyFacts(ClusterSnapshot &snapshot, const Patch &patch)
         return;
     for (const Fact &fact : patch.facts)
         std::visit(FactApplier{*machine, patch.observer}, fact);
+    applyPromotionLimits(*machine);
 }
 
 struct Volume {

@@ -94,7 +94,8 @@ constexpr std::tuple factMembers{&Machine::quorum,
                                  &Machine::hostSettings,
                                  &Machine::smart,
                                  &Machine::pacemakerPredictions,
-                                 &Machine::pacemakerFencer};
+                                 &Machine::pacemakerFencer,
+                                 &Machine::pacemakerConfig};
 template <typename... T>
 std::variant<ContactFact, PowerRequestFact, MoveFact, ProvidersFact, AcceptedRisksFact,
              PartConnections, BmcFact, Observed<T>...>

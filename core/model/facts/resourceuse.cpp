@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/pacemakerdependencies.h"
 #include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
@@ -94,12 +95,38 @@ void addGuestsWithDisks(ResourceUse &use, const GuestStorage &files, const Resou
     }
     std::ranges::sort(use.guests);
 }
+
+// A volume of a resource with several is named "NAME/NUMBER", but Pacemaker promotes them together.
+void addPacemakerGuests(ResourceUse &use, const Machine &node, const PacemakerConfig &config,
+                        const ResourceName &volume, int minor)
+{
+    const ResourceName resource(volume.text().section(u'/', 0, 0));
+    const auto isOnResource = [&](const QString &device) {
+        return isDevice(device, resource, minor) || use.groups.contains(device.section(u'/', 2, 2));
+    };
+    const auto isOnDrbd = [](const QString &device) { return device.startsWith(u"/dev/drbd"); };
+    bool areAllTraced = true;
+    for (const Vm &guest : node.vms.value.value_or(QList<Vm>())) {
+        const QStringList devices = devicesUnder(guest.name.text(), config);
+        const QString agent = config.resources.value(guest.name.text()).agent;
+        if (std::ranges::any_of(devices, isOnResource))
+            use.guests << guest.id;
+        else if (agent == u"VirtualDomain" || agent == u"Xen")
+            areAllTraced = areAllTraced && std::ranges::any_of(devices, isOnDrbd);
+    }
+    std::ranges::sort(use.guests);
+    // Without any constraint or device that leads to the resource, the CIB proves nothing.
+    use.guestsKnown = areAllTraced && !use.guests.isEmpty();
+    use.evidence << node.pacemakerConfig.evidence;
+}
 } // namespace
 
 ResourceUse resourceUseOf(const ClusterSnapshot &snapshot, const ResourceName &resource, int minor)
 {
     ResourceUse use;
     addVolumeGroups(use, snapshot, resource, minor);
+    if (const auto cibs = reportsOfFact(snapshot, &Machine::pacemakerConfig); !cibs.empty())
+        addPacemakerGuests(use, cibs.front().machine, cibs.front().reported, resource, minor);
     const std::vector<NodeFact<GuestStorage>> files
         = reportsOfFact(snapshot, &Machine::guestStorage);
     if (files.empty())

@@ -20,13 +20,17 @@ constexpr int idlePollsUntilFailed = 7;
 
 // Agents set promotion scores and other attributes only once they run, so more resources may start
 // than the simulation predicted. That is not a failure.
-bool isAsExpected(const Placement &before, const Placement &expected, const Placement &actual)
+bool isAsExpected(const Placement &before, const Placement &expected, const Placement &actual,
+                  qsizetype promotedMax)
 {
     if (before.nodes.isEmpty() && expected.nodes.isEmpty())
         return true;
     const bool promotionOpen = before.promoted.isEmpty() && expected.promoted.isEmpty();
+    const bool hasFurtherPromotions = !expected.promoted.isEmpty()
+        && std::ranges::includes(actual.promoted, expected.promoted)
+        && actual.promoted.size() <= promotedMax;
     return actual.nodes == expected.nodes
-        && (promotionOpen || actual.promoted == expected.promoted);
+        && (promotionOpen || hasFurtherPromotions || actual.promoted == expected.promoted);
 }
 
 Message placementText(const Placement &placement)
@@ -50,9 +54,7 @@ void appendClause(Message &sentence, const Message &clause)
 // If the controller does not respond, only crm_mon's pending operations are considered.
 bool isIdle(Shell &shell, const NodeName &on, const PacemakerStatus &status)
 {
-    const auto pending
-        = [](const PacemakerResource &resource) { return !resource.pending.isEmpty(); };
-    if (status.coordinator.isEmpty() || std::ranges::any_of(status.resources, pending))
+    if (status.coordinator.isEmpty() || std::ranges::any_of(status.resources, hasPendingOperation))
         return false;
     const Expected<CommandOutput> state
         = shell.run(on,
@@ -94,7 +96,11 @@ Message endStateDifferenceText(const ExpectedState &expected, const ClusterSnaps
         const Placement now = actual.value(it.key());
         const bool isInterim
             = expected.interim.contains(it.key()) && expected.interim.value(it.key()) == now;
-        if (isInterim || isAsExpected(expected.before.value(it.key()), *it, now)
+        if (now == *it || isInterim)
+            continue;
+        const QString clone = resourcesNamed(it.key(), *status).value(0).top;
+        if (isAsExpected(expected.before.value(it.key()), *it, now,
+                         status->promotedMax.value(clone, 1))
             || ++count > maxNamedDifferences)
             continue;
         appendClause(difference,

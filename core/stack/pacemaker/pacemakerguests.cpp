@@ -8,6 +8,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
+#include "core/stack/pacemaker/pacemakermove.h"
 #include "core/stack/pacemaker/pacemakerplacement.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
@@ -151,30 +152,13 @@ void planResourceStart(ResourceDraft &draft)
                            "P22");
     const auto goal = [name = draft.name, why = stoppedResourceReason(draft.name, draft.status)](
                           const PacemakerStatus &status) {
-        const auto works
-            = [](const PacemakerResource &resource) { return resource.active && !resource.failed; };
+        const auto works = [](const PacemakerResource &resource) {
+            return hasStarted(resource) && !resource.failed;
+        };
         return std::ranges::any_of(resourcesNamed(name, status), works) ? Message() : why;
     };
     draft.change(QT_TRANSLATE_NOOP("Core", "Start %1 through Pacemaker"),
                  setMetaCommand(draft.name, u"target-role"_s, u"Started"_s), goal);
-}
-
-ChangeGoal runsOnNodeGoal(const QString &name, const NodeName &target, const PacemakerStatus &known)
-{
-    const Message obstacle = placementObstacleOn(target, name, known);
-    return [=](const PacemakerStatus &status) {
-        const auto there = [&](const PacemakerResource &resource) {
-            return isSelfOrAncestor(resource, name) && !resource.failed
-                && resource.nodes.contains(target);
-        };
-        if (std::ranges::any_of(guestResources(status), there))
-            return Message();
-        return obstacle.isEmpty() ? Message::tr("Pacemaker will not move %1 to %2; check the "
-                                                "resource's constraints and dependencies",
-                                                {name, target.text()})
-                                  : Message::tr("Pacemaker will not move %1 to %2 (%3)",
-                                                {name, target.text(), MessageList{obstacle}});
-    };
 }
 
 // A group moves as a whole, and for a promotable clone the promoted role moves.
@@ -182,23 +166,25 @@ void planResourceMove(ResourceDraft &draft)
 {
     const PacemakerResource &first = draft.members.constFirst();
     const QString unit = first.top.isEmpty() ? draft.name : first.top;
-    const QList<GuestView> guests = runningGuestsIn(unit, draft);
-    if (guests.isEmpty())
+    const QList<NodeName> hosts = movableResources(unit, draft.status).value(0).nodes;
+    if (hosts.isEmpty())
         return draft.block(
             "service.state",
             Message::tr("%1 cannot be moved, because it is stopped or runs on several nodes",
                         {draft.name}),
             "P22");
-    const GuestView &guest = guests.first();
-    const NodeName target = draft.verb.target.isEmpty()
-        ? peerOf(draft.snapshot, guest.hosts.value(0))
-        : draft.verb.target;
+    const QList<GuestView> guests = isReplicatedStorage(first)
+        ? runningDependentsOf(unit, draft.snapshot)
+        : runningGuestsIn(unit, draft);
+    const NodeName target
+        = draft.verb.target.isEmpty() ? peerOf(draft.snapshot, hosts.first()) : draft.verb.target;
     draft.plan.title.args = {draft.name, target.text()};
     if (!draft.plan.touches.contains(target))
         draft.plan.touches << target;
-    checkProcesses(draft.plan, guest, 1, draft.snapshot);
+    if (!guests.isEmpty())
+        checkProcesses(draft.plan, guests.first(), 1, draft.snapshot);
     checkNode(draft.plan, target, draft.snapshot);
-    if (guest.hosts.contains(target))
+    if (hosts.contains(target))
         return draft.block("service.there",
                            Message::tr("%1 is already running on %2", {draft.name, target.text()}));
     expectRestart(draft.plan, guests, target);

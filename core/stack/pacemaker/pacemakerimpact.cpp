@@ -44,6 +44,10 @@ std::optional<GuestChange> changeOf(const QString &name, const Placement &before
         return std::nullopt;
     if (newNodes.isEmpty())
         return GuestChange{.kind = GuestChangeKind::Stops, .name = name};
+    // Storage that moves interrupts only its users, which have their own changes.
+    if (!oldNodes.isEmpty()
+        && std::ranges::any_of(resourcesNamed(name, trial.basis), isReplicatedStorage))
+        return std::nullopt;
     if (oldNodes.isEmpty())
         return GuestChange{.kind = GuestChangeKind::Starts, .name = name, .to = to};
     if (!stays && isAmong(trial.change.migrated))
@@ -84,8 +88,8 @@ void expectSimulatedChanges(ActionPlan &plan, const PacemakerTrial &trial,
     }
     if (!unsettled.isEmpty())
         warn(plan, "impact.unsettled",
-             Message::tr("Pacemaker will recalculate the placement of %1 at the next cluster "
-                         "recheck. The plan shows the worst case.",
+             Message::tr("Pacemaker may change the placement of %1 in a later transition. The plan "
+                         "shows the worst case.",
                          {unsettled.join(QStringLiteral(", "))}));
 }
 

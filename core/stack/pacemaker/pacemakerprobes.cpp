@@ -68,31 +68,6 @@ Members membersFromCrmStatus(const PacemakerStatus &crmStatus)
     return members;
 }
 
-// The guests that their resource agents last found running on this node, as the node reports it.
-RunningGuests runningGuestsFromStatus(const NodeName &node, const PacemakerStatus &crmStatus)
-{
-    RunningGuests running;
-    for (const PacemakerResource &resource : guestResources(crmStatus)) {
-        if (resource.nodes.contains(node))
-            running.ids << idFromGuestName(resource.id);
-    }
-    std::sort(running.ids.begin(), running.ids.end());
-    return running;
-}
-
-QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &crmStatus)
-{
-    QList<Vm> guests;
-    for (const PacemakerResource &resource : guestResources(crmStatus)) {
-        Vm guest;
-        guest.id = idFromGuestName(resource.id);
-        guest.name = VmName(resource.id);
-        guest.state = resource.nodes.contains(node) ? GuestState::Running : GuestState::Stopped;
-        guests << guest;
-    }
-    return guests;
-}
-
 // Derives the facts common to all cluster types. They are unavailable if Pacemaker is not running.
 QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
@@ -135,7 +110,8 @@ Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
 }
 
 // Runs when crm_mon's output changes, as when a device is edited or Pacemaker has started. The
-// fencer logs each query, so the log must not trigger the next query.
+// fencer logs each query, so the log must not trigger the next query. The resource settings come
+// from the same copy of the CIB.
 Probe fencerProbe(const Probe &monitor, const MachineContext &context)
 {
     Probe probe;
@@ -149,7 +125,11 @@ Probe fencerProbe(const Probe &monitor, const MachineContext &context)
     probe.traces = fileTraces(context, {cib}, 600s);
     // The fencer may still be registering the devices.
     probe.traces.uncacheablePattern = u"(0 fence|No) devices found"_s;
-    probe.facts = parseFacts<parsePacemakerFencer>;
+    probe.outputCap = simulationOutputCap;
+    probe.facts = [](const ProbeResult &result, const std::optional<Error> &failure) {
+        return QList<Fact>{parseObserved(result, failure, parsePacemakerFencer),
+                           parseObserved(result, failure, parsePacemakerConfig)};
+    };
     probe.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the Pacemaker constraints on %1");
     return probe;
 }

@@ -62,7 +62,7 @@ QByteArray fencerScript(const NodeName &self)
 {
     return selfVariableScript(self)
         + "set -f\ncib=$(cibadmin --query --scope configuration) || exit\n" + fencingConfigQuery
-        + fencerQueries;
+        + nodeScript(QStringLiteral("cib-resources.sh")).toUtf8() + fencerQueries;
 }
 
 QByteArray fenceDevicesScript()
@@ -76,9 +76,15 @@ Command cibSimulationCommand(const QList<Command> &change, const QList<Command> 
     Command command = scriptCommand(nodeScript(QStringLiteral("simulate-start.sh"))
                                         + QLatin1StringView(changeSimulations),
                                     {commandLineOf(change), commandLineOf(followUp)});
-    command.timeout = std::chrono::seconds(15);
+    command.timeout = std::chrono::seconds(60);
     command.outputCap = simulationOutputCap;
     command.shownAs = QStringLiteral("crm_simulate");
     return command;
+}
+
+Command copyScoresCommand(const NodeName &node, const NodeName &peer)
+{
+    return scriptCommand(nodeScript(QStringLiteral("simulate-scores.sh")),
+                         {node.text(), peer.text()});
 }
 } // namespace Core

@@ -18,4 +18,6 @@ QByteArray fencerScript(const NodeName &self);
 QByteArray fenceDevicesScript(); // only the devices; does not fail if Pacemaker is not running
 // Applies the commands to a copy of the CIB and simulates the result; then likewise `followUp`.
 Command cibSimulationCommand(const QList<Command> &change, const QList<Command> &followUp);
+// Only for cibSimulationCommand(): the agents of `node` report what those of `peer` do.
+Command copyScoresCommand(const NodeName &node, const NodeName &peer);
 } // namespace Core
