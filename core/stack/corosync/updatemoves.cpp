@@ -43,13 +43,33 @@ Expected<void> checkMatchesApprovedPlan(const ActionPlan &plan, const UpdateReco
     return {};
 }
 
+// The HA manager prefers the other node for a guest, and the update does not overrule it.
+bool leavesConstraint(const ActionPlan &move)
+{
+    return firstWith(move.findings, &Finding::id, QStringLiteral("impact.constraint"));
+}
+
+// A live migration may be impossible for a moment, such as until a resynced copy is promoted.
+Expected<ActionPlan> planApprovedPart(Shell &shell, const UpdateStack &stack, const Verb &verb,
+                                      const UpdateRecord &record)
+{
+    for (LimitedShell limited(shell, 2min);;) {
+        Expected<ActionPlan> plan = planUpdatePart(shell, stack, verb);
+        if (!plan || leavesConstraint(*plan))
+            return plan;
+        const Expected<void> approved = checkMatchesApprovedPlan(*plan, record);
+        if (approved)
+            return plan;
+        if (!limited.sleepFor(5s))
+            return tl::unexpected(approved.error());
+    }
+}
+
 Expected<void> runUpdatePart(Shell &shell, const UpdateStack &stack, const Verb &verb,
                              const UpdateRecord &record)
 {
-    return planUpdatePart(shell, stack, verb).and_then([&](const ActionPlan &plan) {
-        return checkMatchesApprovedPlan(plan, record).and_then([&] {
-            return runNested(shell, plan);
-        });
+    return planApprovedPart(shell, stack, verb, record).and_then([&](const ActionPlan &plan) {
+        return leavesConstraint(plan) ? Expected<void>() : runNested(shell, plan);
     });
 }
 
@@ -125,20 +145,6 @@ Expected<void> awaitWhileReplicating(Shell &shell, const Condition &condition)
         if (seen || !isReplicationInProgress(*shell.latestSnapshot()) || !limited.sleepFor(1s))
             return seen;
     }
-}
-
-Expected<void> moveGuestBack(Shell &shell, const UpdateStack &stack, const UpdateRecord &record,
-                             int guest)
-{
-    const Verb verb{.kind = VerbKind::Migrate, .target = record.node, .vmid = guest};
-    return planUpdatePart(shell, stack, verb).and_then([&](const ActionPlan &plan) {
-        // The HA manager prefers the other node, and the update does not overrule it.
-        if (firstWith(plan.findings, &Finding::id, QStringLiteral("impact.constraint")))
-            return Expected<void>();
-        return checkMatchesApprovedPlan(plan, record).and_then([&] {
-            return runNested(shell, plan);
-        });
-    });
 }
 } // namespace
 
@@ -259,7 +265,9 @@ Expected<void> moveGuestsBack(Shell &shell, const UpdateStack &stack, const Upda
         const std::optional<GuestView> view = guestWithId(guest.key(), *now);
         if (!view || view->hosts.isEmpty() || view->hosts.contains(record.node))
             continue;
-        const Expected<void> moved = moveGuestBack(shell, stack, record, guest.key());
+        const Expected<void> moved = runUpdatePart(
+            shell, stack, {.kind = VerbKind::Migrate, .target = record.node, .vmid = guest.key()},
+            record);
         if (!moved)
             return moved;
         now = shell.freshSnapshot(); // other members of its group have moved with it

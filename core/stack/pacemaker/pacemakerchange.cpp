@@ -61,29 +61,33 @@ void addSteps(ActionPlan &plan, const PacemakerChange &change, const ExpectedSta
         plan.steps.push_back(removeConstraintStep(change, expected, keepConstraint));
 }
 
+// The agents may not report the same as on the other node, so either state can be the outcome.
+PacemakerTrial withLaterReports(PacemakerTrial trial)
+{
+    const std::optional<PacemakerSimulation> later = std::exchange(trial.followUp, std::nullopt);
+    if (!later || placementsOf(later->after) == placementsOf(trial.change.after))
+        return trial;
+    trial.change = {.after = later->after,
+                    .restarted = trial.change.restarted + later->restarted,
+                    .migrated = trial.change.migrated + later->migrated,
+                    .interim = trial.change.initialPlacements()};
+    return trial;
+}
+
 ActionPlan completeWithSimulation(ActionPlan plan, const PacemakerChange &change,
                                   const Expected<PacemakerTrial> &trial)
 {
-    ExpectedState expected{.goal = change.goal};
     if (!trial) {
-        warn(plan, "impact.unknown",
-             Message::tr(
-                 "The effect on other resources is unknown, because the simulation failed: %1",
-                 {MessageList{trial.error().what}}));
-        addSteps(plan, change, expected, true);
+        warnOfFailedSimulation(plan, trial.error());
+        addSteps(plan, change, {.goal = change.goal}, true);
         return plan;
     }
-    if (const Message missed = change.goal(trial->change.after);
-        !missed.isEmpty() && change.simulatedCommands.isEmpty()) {
-        block(plan, "impact.impossible",
-              Message::tr("Pacemaker would not apply this change: %1", {MessageList{missed}}));
+    blockIfGoalIsMissed(plan, change.goal, *trial);
+    if (plan.blocked())
         return plan;
-    }
     expectSimulatedChanges(plan, *trial, change.intendedStops);
     describeSimulatedChanges(plan, change.subject);
-    expected.before = placementsOf(trial->basis);
-    expected.after = placementsOf(trial->change.after);
-    expected.interim = placementsOf(trial->change.initialPlacements());
+    const ExpectedState expected = simulatedState(change.goal, *trial);
     const bool keepConstraint
         = trial->followUp && placementsOf(trial->followUp->after) != expected.after;
     if (keepConstraint)
@@ -95,6 +99,36 @@ ActionPlan completeWithSimulation(ActionPlan plan, const PacemakerChange &change
     return plan;
 }
 } // namespace
+
+Expected<PacemakerTrial> trialIn(const NodeName &on, const Command &simulation,
+                                 const Expected<CommandOutput> &output)
+{
+    return checkExitStatus(on, simulation, output).and_then([](const CommandOutput &answer) {
+        return parsePacemakerTrial(answer.out);
+    });
+}
+
+void warnOfFailedSimulation(ActionPlan &plan, const Error &error)
+{
+    warn(plan, "impact.unknown",
+         Message::tr("The effect on other resources is unknown, because the simulation failed: %1",
+                     {MessageList{error.what}}));
+}
+
+void blockIfGoalIsMissed(ActionPlan &plan, const ChangeGoal &goal, const PacemakerTrial &trial)
+{
+    if (const Message missed = goal(trial.change.after); !missed.isEmpty())
+        block(plan, "impact.impossible",
+              Message::tr("Pacemaker would not apply this change: %1", {MessageList{missed}}));
+}
+
+ExpectedState simulatedState(const ChangeGoal &goal, const PacemakerTrial &trial)
+{
+    return {.goal = goal,
+            .before = placementsOf(trial.basis),
+            .after = placementsOf(trial.change.after),
+            .interim = placementsOf(trial.change.initialPlacements())};
+}
 
 Step changeStep(const NodeName &on, const PacemakerCommand &command, const ExpectedState &expected)
 {
@@ -123,23 +157,21 @@ void addChange(PlanDraft &draft, const PacemakerChange &change)
     if (draft.plan.blocked())
         return;
     draft.plan.changes.othersUnpredicted = true; // until the simulation has run
-    QList<Command> simulated = change.simulatedCommands;
-    if (simulated.isEmpty()) {
-        for (const PacemakerCommand &command : change.commands)
-            simulated << command.command;
-    }
+    QList<Command> simulated;
+    for (const PacemakerCommand &command : change.commands)
+        simulated << command.command;
     QList<Command> followUp;
     if (change.removeConstraint)
         followUp << *change.removeConstraint;
+    else if (change.laterReports)
+        followUp << *change.laterReports;
     const Command trial = cibSimulationCommand(simulated, followUp);
     auto complete = [plan = draft.plan, change, trial](const Expected<CommandOutput> &output) {
         if (output && output->exitCode == invalidConfiguration)
             return blockAsInvalidConfiguration(plan);
-        return completeWithSimulation(
-            plan, change,
-            checkExitStatus(change.on, trial, output).and_then([](const CommandOutput &answer) {
-                return parsePacemakerTrial(answer.out);
-            }));
+        const Expected<PacemakerTrial> result = trialIn(change.on, trial, output);
+        return completeWithSimulation(plan, change,
+                                      change.laterReports ? result.map(withLaterReports) : result);
     };
     addSteps(draft.plan, change, {.goal = change.goal}, false);
     draft.plan.query = PlanQuery{change.on, trial, std::move(complete)};

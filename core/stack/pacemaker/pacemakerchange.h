@@ -22,8 +22,8 @@ struct PacemakerChange {
     QString subject; // typed to confirm a harmful side effect
     // Resources that may stop without a further confirmation, by displayName().
     QStringList intendedStops = {};
-    // Simulated in place of commands that do not edit the CIB. The goal is then only checked live.
-    QList<Command> simulatedCommands = {};
+    // Simulates what the agents may report once the change has started them.
+    std::optional<Command> laterReports = {};
     // Removes a constraint that the commands create. It always runs after a failure, and after a
     // success if the resources stay in place without the constraint.
     std::optional<Command> removeConstraint = {};
@@ -31,6 +31,11 @@ struct PacemakerChange {
 
 // Adds the steps and the query for the simulation, unless the plan is blocked.
 void addChange(PlanDraft &draft, const PacemakerChange &change);
+Expected<PacemakerTrial> trialIn(const NodeName &on, const Command &simulation,
+                                 const Expected<CommandOutput> &output);
+void warnOfFailedSimulation(ActionPlan &plan, const Error &error);
+void blockIfGoalIsMissed(ActionPlan &plan, const ChangeGoal &goal, const PacemakerTrial &trial);
+ExpectedState simulatedState(const ChangeGoal &goal, const PacemakerTrial &trial);
 // A step that runs the command and waits for the end state.
 Step changeStep(const NodeName &on, const PacemakerCommand &command, const ExpectedState &expected);
 } // namespace Core

@@ -4,9 +4,13 @@
 
 #include "core/plan/plan.h"
 
-// Keeps the resources running when they cannot leave a node.
+// Empties a node, and keeps the resources running when they cannot leave it.
 namespace Core
 {
+// Starts the plan of a standby, a leave, a reboot or a shutdown with the drain of the verb's node.
+// The drain migrates live every guest that can, then sets standby. Its impact is simulated.
+ActionPlan withDrainFirst(ActionPlan plan, const Verb &verb, const ClusterSnapshot &snapshot);
+
 // Implementations of UndoDrain.
 Expected<void> undoStandby(Shell &shell, const NodeName &node, const QList<int> &guests);
 Expected<void> undoLeave(Shell &shell, const NodeName &node, const QList<int> &guests);

@@ -5,10 +5,10 @@
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/model/facts/firstof.h"
-#include "core/stack/corosync/faileddrain.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
 #include "core/stack/pacemaker/pacemakerdrain.h"
+#include "core/stack/pacemaker/pacemakerscripts.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
@@ -16,18 +16,6 @@ namespace Core
 {
 namespace
 {
-ChangeGoal nodeDrainedGoal(const NodeName &node)
-{
-    return [node](const PacemakerStatus &status) {
-        if (const QStringList left = resourcesOn(node, status); !left.isEmpty())
-            return Message::tr("still running on %1: %2",
-                               {node.text(), left.join(QStringLiteral(", "))});
-        const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
-        return member && member->standby ? Message()
-                                         : Message::tr("%1 is not in standby", {node.text()});
-    };
-}
-
 ChangeGoal nodeInServiceGoal(const NodeName &node)
 {
     return [node](const PacemakerStatus &status) {
@@ -55,21 +43,6 @@ void checkAbsentNodes(ActionPlan &plan, const PacemakerStatus &status,
                  Message::tr("Pacemaker will fence %1 immediately", {node.name.text()}), "rule 7");
     }
 }
-
-// Standby demotes the node's storage in the same transition, which rules out a live migration.
-void warnOfDualPrimary(NodeDraft &draft)
-{
-    const PacemakerStatus *status
-        = pacemakerStatusOn(pacemakerCommandNode(draft.snapshot), draft.snapshot);
-    const Placements placements = status ? placementsOf(*status) : Placements();
-    for (auto it = placements.cbegin(); it != placements.cend(); ++it) {
-        if (it->promoted.size() > 1)
-            draft.warn("node.moveFirst",
-                       Message::tr("Standby will demote %1, so resources that depend on it cannot "
-                                   "migrate live. Move them first to avoid an outage.",
-                                   {it.key()}));
-    }
-}
 } // namespace
 
 void planNodeStandby(NodeDraft &draft)
@@ -93,19 +66,9 @@ void planNodeStandby(NodeDraft &draft)
         Message::tr("No redundancy during standby: if %1 fails, no resources will start on %2",
                     {peer.text(), draft.node().text()}),
         "rule 20");
-    if (!moving.isEmpty())
-        warnOfDualPrimary(draft);
     checkNode(draft.plan, peer, draft.snapshot);
     checkIncomingGuestData(draft.plan, moving, peer, draft.node().text(), draft.snapshot);
-    addChange(draft,
-              {.on = pacemakerCommandNode(draft.snapshot),
-               .commands = {{Message::tr("Move all resources off %1", {draft.node().text()}),
-                             standbyCommand(draft.node())}},
-               .goal = nodeDrainedGoal(draft.node()),
-               .subject = draft.node().text()});
-    draft.plan = withUndoOnFailure(std::move(draft.plan), undoStandby,
-                                   {.kind = VerbKind::EndMaintenance, .node = draft.node()},
-                                   draft.snapshot);
+    draft.plan = withDrainFirst(std::move(draft.plan), draft.verb, draft.snapshot);
 }
 
 // Ends both modes: standby, which drains a node, and maintenance, which leaves its resources
@@ -132,6 +95,8 @@ void planReturnToService(NodeDraft &draft)
     if (reportedState->standby)
         change.commands << PacemakerCommand{Message::tr("Allow resources on %1 again", name),
                                             {QStringLiteral("crm_standby"), deleted}};
+    if (reportedState->standby && reportedState->online)
+        change.laterReports = copyScoresCommand(draft.node(), peerOf(draft.snapshot, draft.node()));
     if (change.commands.isEmpty())
         draft.block("node.maintenance",
                     Message::tr("%1 is neither in standby nor in maintenance mode", name));

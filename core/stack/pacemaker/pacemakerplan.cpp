@@ -150,7 +150,6 @@ void warnAboutUnmanagedResources(NodeDraft &draft, const QList<GuestView> &guest
                         {draft.node().text(), namesOf(staying)}));
 }
 
-// Leaving the cluster has the same effect on the resources as standby.
 void planNodeLeave(NodeDraft &draft)
 {
     const NodeName node = draft.node();
@@ -180,14 +179,10 @@ void planNodeLeave(NodeDraft &draft)
         const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
         return member && member->online ? stillSeen : Message();
     };
-    addChange(draft,
-              {.on = node,
-               .commands = {{title, pacemakerServiceCommand(leaveScript)}},
-               .goal = hasLeft,
-               .subject = node.text(),
-               .simulatedCommands = {standbyCommand(node)}});
+    draft.add(changeStep(node, {title, pacemakerServiceCommand(leaveScript)}, {.goal = hasLeft}));
     draft.plan = withUndoOnFailure(std::move(draft.plan), undoLeave,
                                    {.kind = VerbKind::JoinCluster, .node = node}, draft.snapshot);
+    draft.plan = withDrainFirst(std::move(draft.plan), draft.verb, draft.snapshot);
 }
 
 // ---- manual confirmation of fencing
