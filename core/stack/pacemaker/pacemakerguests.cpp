@@ -131,10 +131,11 @@ void planResourceStop(ResourceDraft &draft)
 }
 
 // The first reason found on any node.
-Message stoppedResourceReason(const QString &name, const PacemakerStatus &known)
+Message stoppedResourceReason(const QString &name, const PacemakerStatus &known,
+                              const ClusterSnapshot &snapshot)
 {
     for (const PacemakerNode &node : known.nodes) {
-        if (const Message obstacle = placementObstacleOn(node.name, name, known);
+        if (const Message obstacle = placementObstacleOn(node.name, name, known, snapshot);
             !obstacle.isEmpty())
             return Message::tr("%1 stays stopped (%2)", {name, MessageList{obstacle}});
     }
@@ -150,7 +151,8 @@ void planResourceStart(ResourceDraft &draft)
     if (!draft.any(heldBack))
         return draft.block("service.state", Message::tr("%1 is already running", {draft.name}),
                            "P22");
-    const auto goal = [name = draft.name, why = stoppedResourceReason(draft.name, draft.status)](
+    const auto goal = [name = draft.name,
+                       why = stoppedResourceReason(draft.name, draft.status, draft.snapshot)](
                           const PacemakerStatus &status) {
         const auto works = [](const PacemakerResource &resource) {
             return hasStarted(resource) && !resource.failed;
@@ -199,7 +201,7 @@ void planResourceMove(ResourceDraft &draft)
               {.on = draft.by,
                .commands = {{Message::tr("Move %1 through Pacemaker", {unit}),
                              crmResourceCommand(unit, QStringList{u"--move"_s} + onTarget + role)}},
-               .goal = runsOnNodeGoal(unit, target, draft.status),
+               .goal = runsOnNodeGoal(unit, target, draft.status, draft.snapshot),
                .subject = draft.name,
                .removeConstraint = crmResourceCommand(unit, QStringList{u"--clear"_s} + onTarget)});
 }

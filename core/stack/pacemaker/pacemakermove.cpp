@@ -32,9 +32,10 @@ QList<GuestView> runningDependentsOf(const QString &name, const ClusterSnapshot 
     return guests;
 }
 
-ChangeGoal runsOnNodeGoal(const QString &name, const NodeName &target, const PacemakerStatus &known)
+ChangeGoal runsOnNodeGoal(const QString &name, const NodeName &target, const PacemakerStatus &known,
+                          const ClusterSnapshot &snapshot)
 {
-    const Message obstacle = placementObstacleOn(target, name, known);
+    const Message obstacle = placementObstacleOn(target, name, known, snapshot);
     return [=](const PacemakerStatus &status) {
         const auto there = [&](const PacemakerResource &resource) {
             return hasStarted(resource) && !resource.failed && resource.nodes.contains(target);

@@ -12,6 +12,6 @@ namespace Core
 QList<PacemakerResource> movableResources(const QString &name, const PacemakerStatus &status);
 // The running guests that need `name`; all of them if the constraints are unknown.
 QList<GuestView> runningDependentsOf(const QString &name, const ClusterSnapshot &snapshot);
-ChangeGoal runsOnNodeGoal(const QString &name, const NodeName &target,
-                          const PacemakerStatus &known);
+ChangeGoal runsOnNodeGoal(const QString &name, const NodeName &target, const PacemakerStatus &known,
+                          const ClusterSnapshot &snapshot);
 } // namespace Core

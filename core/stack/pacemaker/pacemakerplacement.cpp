@@ -88,51 +88,6 @@ bool hasFenceHandlerBan(const NodeName &node, const PacemakerStatus &status)
     });
 }
 
-Message notStartedReason(const QString &guest, const NodeName &to, const PacemakerStatus &status,
-                         const ClusterSnapshot &snapshot)
-{
-    if (Message obstacle = outdatedCopyObstacleOn(to, guest, status, snapshot); !obstacle.isEmpty())
-        return obstacle;
-    if (Message obstacle = placementObstacleOn(to, guest, status); !obstacle.isEmpty())
-        return obstacle;
-    if (hasFenceHandlerBan(to, status))
-        return Message::tr("Pacemaker would not start it on %1; check its dependencies, but keep "
-                           "DRBD's constraint until both copies are in sync",
-                           {to.text()});
-    if (status.promotableClones.contains(guest))
-        return Message::tr(
-            "Pacemaker would not promote it on %1; check its promotion score and constraints",
-            {to.text()});
-    return Message::tr("Pacemaker would not start it on %1; check its constraints and dependencies",
-                       {to.text()});
-}
-} // namespace
-
-Message placementObstacleOn(const NodeName &node, const QString &name,
-                            const PacemakerStatus &status)
-{
-    const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
-    if (member && member->standby && !member->pending)
-        return Message::tr("%1 is in standby", {node.text()});
-    if (member && member->maintenance && !member->pending)
-        return Message::tr("%1 is in maintenance mode", {node.text()});
-    for (const PacemakerResource &resource : resourcesNamed(name, status)) {
-        if (!resource.managed && !resource.blocked)
-            return Message::tr("the resource is unmanaged, so %1 will not recover it",
-                               {QStringLiteral("Pacemaker")});
-        const auto bans = [&](const PacemakerBan &ban) { return isBanned(resource, node, ban); };
-        if (const PacemakerBan *ban = firstOf(status.bans, bans))
-            return Message::tr("a rule bans it from %1: %2", {node.text(), ban->id});
-        for (const PacemakerFailCount &count : status.failCounts) {
-            if (count.node == node && count.bansNode() && count.resource == baseId(resource.id))
-                return Message::tr(
-                    "%1 has reached its migration-threshold on %2 and needs a cleanup",
-                    {count.resource, node.text()});
-        }
-    }
-    return {};
-}
-
 Message outdatedCopyObstacleOn(const NodeName &node, const QString &name,
                                const PacemakerStatus &status, const ClusterSnapshot &snapshot)
 {
@@ -154,6 +109,49 @@ Message outdatedCopyObstacleOn(const NodeName &node, const QString &name,
     return {};
 }
 
+Message notStartedReason(const QString &guest, const NodeName &to, const PacemakerStatus &status,
+                         const ClusterSnapshot &snapshot)
+{
+    if (Message obstacle = placementObstacleOn(to, guest, status, snapshot); !obstacle.isEmpty())
+        return obstacle;
+    if (hasFenceHandlerBan(to, status))
+        return Message::tr("Pacemaker would not start it on %1; check its dependencies, but keep "
+                           "DRBD's constraint until both copies are in sync",
+                           {to.text()});
+    if (status.promotableClones.contains(guest))
+        return Message::tr(
+            "Pacemaker would not promote it on %1; check its promotion score and constraints",
+            {to.text()});
+    return Message::tr("Pacemaker would not start it on %1; check its constraints and dependencies",
+                       {to.text()});
+}
+} // namespace
+
+Message placementObstacleOn(const NodeName &node, const QString &name,
+                            const PacemakerStatus &status, const ClusterSnapshot &snapshot)
+{
+    const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
+    if (member && member->standby && !member->pending)
+        return Message::tr("%1 is in standby", {node.text()});
+    if (member && member->maintenance && !member->pending)
+        return Message::tr("%1 is in maintenance mode", {node.text()});
+    for (const PacemakerResource &resource : resourcesNamed(name, status)) {
+        if (!resource.managed && !resource.blocked)
+            return Message::tr("the resource is unmanaged, so %1 will not recover it",
+                               {QStringLiteral("Pacemaker")});
+        const auto bans = [&](const PacemakerBan &ban) { return isBanned(resource, node, ban); };
+        if (const PacemakerBan *ban = firstOf(status.bans, bans))
+            return Message::tr("a rule bans it from %1: %2", {node.text(), ban->id});
+        for (const PacemakerFailCount &count : status.failCounts) {
+            if (count.node == node && count.bansNode() && count.resource == baseId(resource.id))
+                return Message::tr(
+                    "%1 has reached its migration-threshold on %2 and needs a cleanup",
+                    {count.resource, node.text()});
+        }
+    }
+    return outdatedCopyObstacleOn(node, name, status, snapshot);
+}
+
 GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
                            const ClusterSnapshot &snapshot)
 {
@@ -164,9 +162,7 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
                               QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
                               {QStringLiteral("Pacemaker")}, guest.evidence);
     if (!scenario.simulation) {
-        Message obstacle = outdatedCopyObstacleOn(to, name, *scenario.now, snapshot);
-        if (obstacle.isEmpty())
-            obstacle = placementObstacleOn(to, name, *scenario.now);
+        const Message obstacle = placementObstacleOn(to, name, *scenario.now, snapshot);
         return obstacle.isEmpty()
             ? placementOutcome(Fate::Unknown, missingSimulationText(to, snapshot), scenario)
             : placementOutcome(Fate::StaysDown, obstacle, scenario);

@@ -17,12 +17,8 @@ QList<Consequence> predictNonGuestLosses(const NodeName &survivor, const Cluster
 std::optional<GuestFate> predictNetworkLoss(const GuestView &guest,
                                             const ClusterSnapshot &snapshot);
 
-// A reason visible in crm_mon why the resource, group or clone cannot run on the node. Empty if
-// there is none.
+// A reason visible in crm_mon why the resource, group or clone cannot run on the node. This
+// includes DRBD's constraint on its storage. Empty if there is none.
 Message placementObstacleOn(const NodeName &node, const QString &name,
-                            const PacemakerStatus &status);
-// Explains that DRBD's constraint keeps the resource or group off an outdated copy on the node.
-// Empty if it does not.
-Message outdatedCopyObstacleOn(const NodeName &node, const QString &name,
-                               const PacemakerStatus &status, const ClusterSnapshot &snapshot);
+                            const PacemakerStatus &status, const ClusterSnapshot &snapshot);
 } // namespace Core
