@@ -73,6 +73,7 @@ private slots:
     void theRouteMatchesOpenSsh();
     void eachHopHasItsOwnLogin();
     void enteredValuesOverrideTheSshConfiguration();
+    void theUserIsFoundWithoutATemporaryFolder();
     void aProfileWithoutAliasIgnoresTheConfiguration();
     void withoutOpenSshAJumpHostGetsTheMachinesKey();
     void aFailedProxyIsNeverBypassed_data();
@@ -227,6 +228,16 @@ void TstSshAliases::enteredValuesOverrideTheSshConfiguration()
         QCOMPARE(routeOf(lookUpAndWait(endpointFromInput(u"127.0.0.4"_s)).value()),
                  u"root@127.0.0.4:22"_s);
     }
+}
+
+void TstSshAliases::theUserIsFoundWithoutATemporaryFolder()
+{
+    QVERIFY(m_site.configure({}));
+    QVERIFY(fill(SshSite::homePath(u"config"_s), "Host lyon\n HostName 127.0.0.2\n User ops\n"));
+    const auto restore = qScopeGuard([folder = qgetenv("TMPDIR")] { qputenv("TMPDIR", folder); });
+    qputenv("TMPDIR", "/dev/null");
+    QCOMPARE(lookUpAndWait(endpointFromInput(u"lyon"_s)).value().user, u"ops"_s);
+    QCOMPARE(lookUpAndWait(endpointFromInput(u"127.0.0.4"_s)).value().user, u"root"_s);
 }
 
 void TstSshAliases::aProfileWithoutAliasIgnoresTheConfiguration()
