@@ -8,6 +8,8 @@
 #include "core/provider/qmprobes.h"
 #include "core/stack/pacemaker/pacemakerscripts.h"
 
+#include <algorithm>
+
 namespace Core
 {
 using namespace Qt::StringLiterals;
@@ -50,7 +52,9 @@ grep -HsE "$p" "$@"
 :)sh";
 }
 
-Members membersFromCrmStatus(const PacemakerStatus &crmStatus)
+// Until a starting Pacemaker has joined, it lists every node as offline. That says nothing about
+// its peer.
+Members membersFromCrmStatus(const NodeName &self, const PacemakerStatus &crmStatus)
 {
     Members members;
     for (const PacemakerNode &node : crmStatus.nodes) {
@@ -65,6 +69,8 @@ Members membersFromCrmStatus(const PacemakerStatus &crmStatus)
         member.incarnation = -1;
         members << member;
     }
+    if (std::ranges::none_of(crmStatus.nodes, &PacemakerNode::online))
+        members.removeIf([&self](const Member &member) { return member.name != self; });
     return members;
 }
 
@@ -84,7 +90,7 @@ QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &
             return facts(result.machine, status);
         };
     };
-    return {crmStatus, derivedFact(running, membersFromCrmStatus),
+    return {crmStatus, derivedFact(running, here(membersFromCrmStatus)),
             derivedFact(running, [](const PacemakerStatus &status) { return haStatusOf(status); }),
             derivedFact(running, here(runningGuestsFromStatus)),
             derivedFact(running, here(namedGuests))};

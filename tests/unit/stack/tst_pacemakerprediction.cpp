@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/nodedeparture.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/failuremodel.h"
@@ -48,6 +49,14 @@ class TstPacemakerPrediction : public QObject
 {
     Q_OBJECT
 private slots:
+    void aJoiningNodeDoesNotReportItsPeerAsLost()
+    {
+        Outputs outputs;
+        outputs.byNode[n2][u"crm-mon"_s].replace(R"( online="true")", R"( online="false")");
+        const ClusterSnapshot snapshot = outputs.snapshot();
+        QVERIFY(!hasLeftCluster(snapshot.machines.value(n1), snapshot));
+    }
+
     void aHealthyPairMeetsEveryRequirement()
     {
         const ClusterSnapshot snapshot = Outputs().snapshot();
