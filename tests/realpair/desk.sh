@@ -9,6 +9,7 @@ binomectl=$1/binomectl
 patience=90 # timeout in seconds, long enough for a heavily loaded machine
 
 machine_names=(n1 n2 qs)
+action_options=()
 
 write_profile()
 {
@@ -38,7 +39,7 @@ trap 'if cat "$world/crashes" 2>/dev/null; then exit 1; fi' EXIT
 act()
 {
     say "    binomectl $*"
-    ctl "$@" --yes --reason "a test" >"$world/last-output" || return
+    ctl "$@" "${action_options[@]}" --yes --reason "a test" >"$world/last-output" || return
 }
 
 # These wait until the whole output matches an extended regular expression, in which "." also matches a line end. Polls
@@ -50,10 +51,13 @@ like() { [[ $("${@:2}") =~ $1 ]]; }
 behaviour() { say "$SECONDS s: $*"; }
 report_failure()
 {
+    local frame=0
     set +eE
     printf '%s\n' "FAIL!  : $(sed -n "${BASH_LINENO[-2]}p" "$0")" "--- the last action" "$(cat "$world/last-output" 2>&1)" \
         "--- binomectl status" "$(ctl status)" "--- crm_mon" "$(on n2 crm_mon -1r 2>&1)" \
-        "--- consoles" "$(tail -n 5 "$world"/*/console 2>&1)"
+        "--- consoles" "$(tail -n 5 "$world"/*/console 2>&1)" "--- call stack"
+    while caller $((frame++)); do :; done
+    [ ! -e "$world/truth/events" ] || { say "--- the agents' events" && grep -v wrote "$world/truth/events" | tail -n 40; }
     exit 1
 }
 trap report_failure ERR

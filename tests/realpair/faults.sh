@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Faults for the nodes of machines.sh, and the true state of their resource. To be sourced after packages.sh.
+# Faults for the nodes of a reference cluster. To be sourced after packages.sh.
 # shellcheck disable=SC2154
 
 # wrap FILE COMMANDS: makes the program in FILE run COMMANDS first
@@ -19,9 +19,8 @@ wrap()
 install_faults()
 {
     local root=$world/$1/root program
-    wrap "$root/usr/lib/ocf/resource.d/pacemaker/Dummy" '[ ! -e "/fault-$1" ] || exit 1
-while [ "$1" = stop ] && [ -e /fault-hang ]; do sleep 1; done'
-    sed -i 's|<op id="web-monitor"|<op id="web-stop" name="stop" interval="0" timeout="1h"/>&|' "$root/var/lib/pacemaker/cib/cib.xml"
+    before_boot "$1" cibadmin --modify --allow-create --xml-text "<primitive id='$subject'><operations>
+        <op id='$subject-stop' name='stop' interval='0' timeout='1h'/></operations></primitive>"
     for program in usr/sbin/crm_attribute usr/bin/apt-get usr/local/bin/shutdown; do
         wrap "$root/$program" '[ ! -e /fault-command ] || { echo "injected failure" >&2; exit 1; }'
     done
@@ -36,7 +35,9 @@ inject()
     dead) power_off "$2" ;;
     reset) is_off "$2" || { power_off "$2" && power_on "$2"; } ;;
     console) kill -KILL "$3" ;;
-    *) touch "$world/$2/root/fault-$1" ;;
+    command) touch "$world/$2/root/fault-command" ;;
+    start) touch "$world/$2/root/fault-$subject-"{start,migrate_from} ;;
+    *) touch "$world/$2/root/fault-$subject-$1" ;;
     esac
 }
 
@@ -50,17 +51,5 @@ repair_machines()
         rm -f "$world/$name/root"/fault-* "$world/$name/in-firmware"
         reconnect "$name"
         is_on "$name" || power_on "$name"
-    done
-}
-
-runs_web() { [ -e "/proc/$(process_of "$1")/root"/run/web ]; }
-web_is_running() { runs_web n1 || runs_web n2; }
-both_are_off() { is_off n1 && is_off n2; }
-
-# Runs in the background. The third check rules out a move between the first two.
-watch_for_two_copies()
-{
-    while sleep 0.2; do
-        if runs_web n1 && runs_web n2 && runs_web n1; then touch "$world/ran-twice"; fi
     done
 }

@@ -60,6 +60,17 @@ run_in_world()
     wait $!
 }
 
+# run_on_clusters BIN_FOLDER DEFAULT [ARGUMENT...]: runs this test in a new world for each reference cluster in
+# $BINOME_CLUSTERS; see clusters.sh.
+run_on_clusters()
+{
+    local name
+    command -v python3 >/dev/null || skip "python3 is not installed"
+    for name in ${BINOME_CLUSTERS:-$2}; do
+        run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside "$name" "${@:3}"
+    done
+}
+
 # mount_overlay NAME UPPER LOWER MOUNTPOINT: mounts an overlay; writes go to UPPER
 mount_overlay()
 {
@@ -152,7 +163,11 @@ power_on()
 power_off()
 {
     is_off "$1" || kill -KILL "$(process_of "$1")"
-    wait_for 10 is_off "$1"
+    wait_for 10 is_off "$1" || return
+    if [ -d "$world/truth/$1" ]; then # see standins/agent.sh
+        rm -f "$world/truth/$1"/live/*
+        say "$(date +%s.%N) $1 off" >>"$world/truth/events"
+    fi
 }
 # on MACHINE COMMAND...
 on() { nsenter --target "$(process_of "$1")" --all --root --wd "${@:2}"; }
@@ -206,6 +221,8 @@ services()
         : # the simulated tools need no daemon; see pvetools.sh
     elif [ "$1" = qs ]; then
         corosync-qnetd -s off
+    elif [ -x /etc/start-units ]; then
+        /etc/start-units
     else
         corosync
         # A node that starts Pacemaker alone would fence its peer.
@@ -253,6 +270,8 @@ chassis()
         touch "$world/$1/in-firmware"
         is_on "$1" || power_on "$1"
         ;;
+    "set reset 1") chassis "$1" set power 0 && chassis "$1" set power 1 ;;
+    "set identify "*) touch "$world/$1/identified" ;;
     esac
 }
 finish_boot() { wait_for 60 rm "$world/$1/in-firmware"; }

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# A local package repository for the nodes of machines.sh, with real apt, dpkg and kmod. To be sourced after it and shutdown.sh.
+# A local package repository for the nodes of machines.sh, with real apt, dpkg and kmod. To be sourced after clusters.sh.
 #
 # The nodes share this computer's kernel, so a "kernel" is a file in /boot with a folder of modules. A node boots the
 # newest one, and its uname reports that.
@@ -10,7 +10,7 @@
 repository=$world/repository
 
 package_sets+=(update_tools)
-fetch_update_tools() { apt_download iputils-ping kmod "$(apt-cache pkgnames libkmod | grep -xE 'libkmod[0-9]+')"; }
+fetch_update_tools() { apt_download kmod "$(apt-cache pkgnames libkmod | grep -xE 'libkmod[0-9]+')"; }
 
 # new_package NAME VERSION [DEPENDENCY]: prints the folder in which to add its files
 new_package()
@@ -54,7 +54,7 @@ publish_packages()
     for name in n1 n2; do tar -c -C "$repository" . | on "$name" tar -x -C /srv/repository; done
 }
 
-# Each node gets an empty package database, a single source, and a way to reboot. Call this before the first boot.
+# Each node gets an empty package database and a single source. Call this before the first boot.
 prepare_for_updates()
 {
     local root=$world/$1/root
@@ -74,5 +74,14 @@ END
 #!/bin/sh
 if [ "$*" = -r ]; then cat /run/kernel; else exec /bin/uname "$@"; fi
 END
-    install_shutdown "$1"
+}
+
+# install_packages NAME...: on both nodes
+install_packages()
+{
+    local name
+    publish_packages
+    for name in n1 n2; do
+        on "$name" sh -c "apt-get update && apt-get install --yes $* && /etc/before-services" >"$world/last-output" 2>&1
+    done
 }

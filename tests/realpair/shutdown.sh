@@ -2,18 +2,17 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# `shutdown` for the nodes of machines.sh, which have no init system. To be sourced after it.
+# `shutdown` and `systemctl` for the nodes of machines.sh, which have no init system. To be sourced after it.
 # shellcheck disable=SC2154
 
 # install_shutdown NODE. Like systemd, it stops the cluster in order. serve_shutdowns does the rest.
 install_shutdown()
 {
+    install "${self%/*}/standins/systemctl" "$world/$1/root/usr/local/bin"
     install -m 755 /dev/stdin "$world/$1/root/usr/local/bin/shutdown" <<'END'
 #!/bin/sh
-setsid sh -c 'for daemon in pacemakerd corosync-qdevice corosync; do
-    process=$(pidof $daemon) && kill $process
-    while grep -qs "^State:.[^Z]" /proc/$process/status; do sleep 0.1; done
-done
+touch /run/stopping
+setsid sh -c '/usr/local/bin/systemctl stop corosync
 touch "/shutdown$1"' sh "$1" </dev/null >/dev/null 2>&1 &
 END
     printf '%s\n' '#!/bin/sh' 'touch /shutdown-h' | install -m 755 /dev/stdin "$world/$1/root/usr/sbin/poweroff"

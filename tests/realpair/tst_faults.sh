@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_faults.sh BIN_FOLDER: injects one fault into an update, a cluster stop or a power failure on a real Pacemaker
-# pair, and judges the result by the machines' processes and files.
+# tst_faults.sh BIN_FOLDER: injects one fault into an update, a cluster stop or a power failure on a reference
+# cluster, and judges the result by the machines' processes and files.
 #
 # BINOME_FAULTS lists the cases. Each is a seed, or ACTION:STEP:FAULT:NODE, or "ups". Step 0 is before the action.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
@@ -13,13 +13,13 @@ if [ "${2:-}" != inside ]; then
     for program in cc dpkg-scanpackages; do
         command -v "$program" >/dev/null || skip "$program is not installed"
     done
-    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_on_clusters "$1" built
     exit
 fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
-# shellcheck source=shutdown.sh
-source "${0%/*}/shutdown.sh"
+# shellcheck source=clusters.sh
+source "${0%/*}/clusters.sh"
 # shellcheck source=packages.sh
 source "${0%/*}/packages.sh"
 # shellcheck source=faults.sh
@@ -31,14 +31,11 @@ faults=(cut isolate dead reset command console start stop hang)
 deadline=75
 version=1
 
-eval "plain_$(declare -f build_machine)"
-build_machine()
+customize_machine()
 {
-    plain_build_machine "$1"
     [ "$1" != qs ] || { install_nut; return; }
     prepare_for_updates "$1"
     install_faults "$1"
-    ln -s /bin/true "$world/$1/root/usr/local/bin/systemctl" # these machines start their services at boot
 }
 
 # Nothing can shut down a node that is cut off before step 1 of a power failure has started its timer.
@@ -48,9 +45,6 @@ case_of_seed()
     hash=$(sha256sum <<<"$1")
     say "${steps[0x${hash:0:4} % ${#steps[@]}]}:${faults[0x${hash:4:4} % ${#faults[@]}]}:n$((0x${hash:8:1} % 2 + 1))"
 }
-
-output_matches() { like "$1" cat "$world/last-output"; }
-is_in_service() { wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started' && wait_for "$patience" web_is_running; }
 
 publish_update()
 {
@@ -70,7 +64,7 @@ is_updated()
 end_lasting_fault()
 {
     sleep 60
-    rm -f "$world/$node/root/fault-hang"
+    rm -f "$world/$node/root/fault-$subject-hang"
     reconnect "$node"
     [ "$action" != update-both ] || [ "$fault" = start ] || repair_machines
 }
@@ -103,7 +97,11 @@ run_with_fault()
 release_lease() { for name in n1 n2; do on "$name" rm -f /run/binome-lease/action /var/lock/binome/action || true; done; }
 
 # A node that is still shutting down, or being fenced, has to be powered on once more.
-have_joined() { repair_machines && like 'n1 member.*n2 member' on n1 crm_node -l && like 'n1 member.*n2 member' on n2 crm_node -l; }
+have_joined()
+{
+    repair_machines && patience=10 start_units_by_hand n1 n2 \
+        && like 'n1 member.*n2 member' on n1 crm_node -l && like 'n1 member.*n2 member' on n2 crm_node -l
+}
 
 # The result must name a command, unless the safe state was reached, and that command must restore the service.
 follow_advice()
@@ -113,10 +111,10 @@ follow_advice()
     if [ "$fault" = console ]; then
         advice=("${action/stop-both/cold-start}" n1)
     elif output_matches 'Safe state reached'; then
-        web_is_running
+        all_run
     else
         [ "${#advice[@]}" != 0 ]
-        web_is_running || output_matches 'now stopped or in an unknown state: web'
+        runs "$subject" || output_matches "now stopped or in an unknown state: [^.]*$subject"
     fi
     wait_for "$patience" have_joined
     release_lease
@@ -128,8 +126,8 @@ check_node_action()
 {
     [ "$action" != update-both ] || publish_update
     run_with_fault node "$action" n1
-    # The other node is healthy, so the resource must be running without manual recovery.
-    [ "$fault" != start ] || [ "$action" = stop-both ] || web_is_running
+    # The other node is healthy, so the resources must be running without manual recovery.
+    [ "$fault" != start ] || [ "$action" = stop-both ] || all_run
     if [ "$status" != 0 ]; then
         follow_advice
     elif [ "$action" = stop-both ]; then
@@ -137,7 +135,7 @@ check_node_action()
     elif [ "$action" = update-both ]; then
         is_updated n1
         is_updated n2
-        web_is_running
+        all_run
     fi
 }
 
@@ -164,26 +162,16 @@ reset_cluster()
     release_lease
     on n1 crm_resource --cleanup >/dev/null
     on n1 stonith_admin --cleanup --history '*' >/dev/null
-    on n1 cibadmin --delete --xml-text '<cluster_property_set id="binome-stonith-action"/>' # there is no systemd here to do it
     for name in n1 n2; do on "$name" rm -f /var/lib/binome/update/record; done
-    wait_for "$patience" runs_web n1
+    return_home
     wait_for_status 'Failover +good +Ready'
 }
 
-behaviour "the cluster starts"
-start_cluster unpack_packages
-write_profile
+start_reference_cluster
 mkfifo "$world/output"
-serve_shutdowns &
-watch_for_two_copies &
 new_package application 1 >/dev/null
 new_kernel 1.0 9.2.0
-publish_packages
-for name in n1 n2; do
-    on "$name" sh -c 'apt-get update && apt-get install --yes application linux-image-generic && /etc/before-services' \
-        >"$world/last-output" 2>&1
-done
-is_in_service
+install_packages application linux-image-generic
 
 for one in $cases; do
     [[ ! $one =~ ^[0-9]+$ ]] || one=$(case_of_seed "$one")
@@ -196,7 +184,7 @@ for one in $cases; do
     *) check_node_action ;;
     esac
     wait_for "$patience" have_joined
-    is_in_service
-    [ ! -e "$world/ran-twice" ]
+    wait_until_whole
+    data_is_intact
 done
 behaviour "finished"

@@ -2,21 +2,20 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_nights.sh BIN_FOLDER: generated nights on a real Pacemaker pair under `binomectl watch`. Each fault must raise one
+# tst_nights.sh BIN_FOLDER: generated nights on a reference cluster under `binomectl watch`. Each fault must raise one
 # alert while it lasts and one when it is over, and a planned action none. BINOME_NIGHTS lists the seeds (default: 585).
 # BINOME_EPISODES replaces the generated episodes, for example with "failed_stop:n1 lan:n2".
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 if [ "${2:-}" != inside ]; then
-    command -v python3 >/dev/null || skip "python3 is not installed"
-    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_on_clusters "$1" inherited
     exit
 fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
-# shellcheck source=shutdown.sh
-source "${0%/*}/shutdown.sh"
-patience=200
+# shellcheck source=clusters.sh
+source "${0%/*}/clusters.sh"
+[ "$cluster" != inherited ] || subject=web # each member of a group raises an alert of its own
 
 start_watcher()
 {
@@ -35,9 +34,10 @@ expect_alerts()
     poll_interval=1 wait_for "$patience" alerts_are "$1" || { cat "$world/alerts" "$world/watcher.log"; return 1; }
 }
 
-is_whole()
+is_healthy()
 {
-    wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+    return_home
+    data_is_intact
     wait_for_status 'Service +good.*Failover +good'
 }
 
@@ -55,18 +55,19 @@ fault()
     expect_alerts "opened $1 ended $1"
 }
 
-crash_resource() { on n1 rm /run/web; }
+crash_resource() { on n1 rm "/run/$subject"; }
+bring_back() { finish_boot "$1" && start_units_by_hand "$1"; }
 clean_up() { on n2 crm_resource --wait && on n2 crm_resource --cleanup >/dev/null; }
 
 episode_resource() { fault guest-failure crash_resource clean_up; }
 episode_link() { fault problem "unplug $node-cross" "plug $node-cross between"; }
 episode_quorum() { fault quorum-server-lost "power_off qs" "power_on qs"; }
-episode_power() { fault node-failure "power_off $node" "finish_boot $node"; }
+episode_power() { fault node-failure "power_off $node" "bring_back $node"; }
 episode_standby()
 {
-    act node maintenance "$node"
-    act node end-maintenance "$node"
-    is_whole
+    routine node maintenance "$node"
+    routine node end-maintenance "$node"
+    is_healthy
     expect_alerts ''
 }
 
@@ -79,8 +80,8 @@ episode_lan()
 }
 
 alerts_match() { like "$1" tail -n "+$((announced + 1))" "$world/alerts"; }
-crash_and_fail() { on n1 touch "/run/fail-$1" && crash_resource; }
-allow_start() { on n1 rm /run/fail-start && clean_up; }
+crash_and_fail() { on n1 touch "/run/fault-$subject-$1" && crash_resource; }
+allow_start() { on n1 rm "/run/fault-$subject-start" && clean_up; }
 episode_failure_in_standby()
 {
     on n2 crm_standby -N n2 -v on
@@ -91,14 +92,14 @@ episode_failure_in_standby()
 crash_repeatedly()
 {
     for _ in 1 2 3; do wait_for "$patience" crash_resource; done
-    wait_for "$patience" on n1 test -e /run/web
+    wait_for "$patience" runs "$subject" n1
 }
 episode_crash_loop() { fault guest-failure crash_repeatedly clean_up; }
 
 episode_failed_stop()
 {
-    fault node-failure "crash_and_fail stop" "finish_boot n1"
-    alerts_match 'web.* stop|web failed there'
+    fault node-failure "crash_and_fail stop" "bring_back n1"
+    alerts_match "$subject.* stop|$subject failed there"
 }
 
 episode_cluster_stop()
@@ -108,18 +109,13 @@ episode_cluster_stop()
     wait_for "$patience" is_off n2
     power_on n1
     power_on n2
-    is_whole
+    start_units_by_hand n1 n2
+    is_healthy
     expect_alerts ''
 }
 
-behaviour "the cluster starts"
-start_cluster unpack_packages
-for name in n1 n2; do install_shutdown "$name"; done
-serve_shutdowns &
-# shellcheck disable=SC2016 # the agent expands it
-sed -i '1a [ ! -e "/run/fail-$1" ] || exit 1' "$world/n1/root/usr/lib/ocf/resource.d/pacemaker/Dummy"
-write_profile
-is_whole
+start_reference_cluster
+is_healthy
 touch "$world/alerts"
 install -m 755 /dev/stdin "$world/note-alert" <<END
 #!/usr/bin/env python3
@@ -143,7 +139,7 @@ print(*(kind + ":" + random.choice(["n1", "n2"]) for kind in kinds))' "$seed")
         behaviour "night $seed: $episode"
         node=${episode#*:} announced=$(wc -l <"$world/alerts")
         "episode_${episode%:*}"
-        is_whole
+        is_healthy
     done
 done
 cat "$world/alerts"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_realpair.sh BIN_FOLDER: compares binomectl's status, predictions and actions with a real cluster's own tools. With
+# tst_realpair.sh BIN_FOLDER: compares binomectl's status and predictions with a real cluster's own tools. With
 # BINOME_REALPAIR=all, each machine and cable fails once, which takes several more minutes.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
@@ -24,16 +24,6 @@ start_cluster unpack_packages
 write_profile
 wait_for_crm_mon 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
 
-empty_and_use()
-{
-    act node maintenance n1
-    wait_for_crm_mon 'Node n1: standby.*web[^*]*Started n2'
-    act node end-maintenance n1
-    wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-}
-behaviour "a node is evacuated and returned to service"
-empty_and_use
-
 behaviour "the status lists every machine, and failover is ready"
 member=$'good [^\n]*quorate, 3 of 3 votes +connected'
 healthy_status="Service +good +1 of 1 .*Failover +good +Ready.*n1 +$member.*n2 +$member.*qs +good +connected"
@@ -44,7 +34,9 @@ behaviour "a login with sudo works under tcsh, fish and zsh"
 prepare_logins
 use_login binome sudo
 wait_for_status "$healthy_status"
-empty_and_use
+act ha freeze web
+wait_for_crm_mon 'web[^*]*unmanaged'
+on n1 crm_resource --resource web --meta --delete-parameter is-managed >/dev/null
 
 behaviour "the read-only login sees the whole cluster, and can change nothing"
 check_monitoring_login
@@ -56,6 +48,7 @@ fi
 
 behaviour "a node loses power, with the predicted result"
 check_prediction node-power n1 power_off n1
+wait_for_status 'Service +good +1 of 1 .*Failover +warning +No failover if n2 fails.*n1 +unknown .*cannot be reached'
 finish_boot n1
 wait_for_status "$healthy_status"
 
@@ -79,14 +72,6 @@ else
     power_on qs
 fi
 wait_for_quorumtool 'Total votes: *3'
-wait_for_status "$healthy_status"
-
-behaviour "a node is fenced, is reported as powered off, and rejoins"
-act fence n1
-wait_for_crm_mon 'OFFLINE: \[ n1 \].*web[^*]*Started n2'
-wait_for_status 'Service +good +1 of 1 .*Failover +warning +No failover if n2 fails.*n1 +unknown .*cannot be reached'
-finish_boot n1
-wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
 wait_for_status "$healthy_status"
 
 if [ "${BINOME_REALPAIR:-}" = all ]; then

@@ -2,21 +2,20 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_wholecluster.sh BIN_FOLDER: stops and starts a real Pacemaker pair whose profile has no BMC, and shuts it down
+# tst_wholecluster.sh BIN_FOLDER: stops and starts a reference cluster whose profile has no BMC, and shuts it down
 # for a power failure.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${2:-}" != inside ]; then
-    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_on_clusters "$1" inherited
     exit
 fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
-# shellcheck source=shutdown.sh
-source "${0%/*}/shutdown.sh"
+# shellcheck source=clusters.sh
+source "${0%/*}/clusters.sh"
 
-output_matches() { like "$1" cat "$world/last-output"; }
 # Succeeds once, for the nodes that have shut down since the last call.
 went_down()
 {
@@ -27,36 +26,26 @@ went_down()
     [ ! -s "$world/fenced" ]
 }
 press_power_buttons() { power_on n2 && power_on n1; }
-is_in_service() { wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'; }
-starts_of_web_on_n2() { grep -c 'Result of start operation for web on n2' "$world/n2/root/var/log/pacemaker/pacemaker.log" || true; }
 
-behaviour "the cluster starts"
-start_cluster unpack_packages
-write_profile
-for name in n1 n2; do
-    install_shutdown "$name"
-    # These machines start their services at boot.
-    ln -s /bin/true "$world/$name/root/usr/local/bin/systemctl"
-done
-serve_shutdowns &
-is_in_service
+start_reference_cluster
 wait_for_status 'Failover +good +Ready'
 
-behaviour "both nodes stop in order, and the resource does not move"
-starts=$(starts_of_web_on_n2)
+behaviour "both nodes stop in order, and no resource moves"
+starts=$(count_events 'n[12] (starting|migrated) .*')
 act node stop-both n1
 went_down "n1 n2"
-[ "$(starts_of_web_on_n2)" = "$starts" ]
+[ "$(count_events 'n[12] (starting|migrated) .*')" = "$starts" ]
 
-behaviour "a new console knows the cluster type, waits for the power buttons, and sees the resource running"
+behaviour "a new console knows the cluster type, waits for the power buttons, and sees the resources running"
 rm "$world/last-output"
 act node cold-start n2 &
 console=$!
 wait_for "$patience" output_matches $'no BMC.*crm_mon.*\n1\\. Wait for n2 to boot'
 press_power_buttons
 wait "$console"
-like 'web[^*]*Started' on n2 crm_mon -1r
-is_in_service
+both_are_in_service
+all_run
+wait_until_whole
 
 behaviour "the quorum server is the first to lose power"
 power_off qs
@@ -64,10 +53,10 @@ wait_for "$patience" like 'Total votes: *2' on n2 corosync-quorumtool -s
 act power-failure --deadline 300 --first n2
 went_down "n2 n1"
 
-behaviour "when the power returns, the resource starts without a console"
+behaviour "when the power returns, the resources and the QDevice start without a console"
 power_on qs
 press_power_buttons
-is_in_service
+wait_until_whole
 
 behaviour "when the ordered stop is blocked, the nodes are shut down directly, despite another console's lease"
 on n1 crm_attribute --name maintenance-mode --update true
@@ -77,7 +66,8 @@ printf '%s\n' other "$expiry" 1 other@console | on n1 tee /var/lock/binome/actio
 status=0
 act power-failure --deadline 300 || status=$?
 [ "$status" = 1 ]
-output_matches 'unmanaged resources: web.*Shut down all nodes at once.*Done and verified'
+output_matches "unmanaged resources: [^.]*$subject.*Shut down all nodes at once.*Done and verified"
 went_down "(n1 n2|n2 n1)"
+data_is_intact
 
 behaviour "finished"

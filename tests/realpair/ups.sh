@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The distribution's NUT with a simulated UPS, on the quorum server of machines.sh. Its settings come from the manual.
-# To be sourced after desk.sh and shutdown.sh.
+# To be sourced after clusters.sh.
 # shellcheck disable=SC2154
 
 package_sets+=(nut)
