@@ -73,6 +73,7 @@ configure_built()
     sed -i -E '/<resources>/,/<\/constraints>/c <resources/><constraints/>' "$root$cib"
     follow_runbook "$1" vm1 0
     follow_runbook "$1" vm2 1
+    install "$here/../../resources/node/crm-handler.sh" "$root/usr/local/sbin/binome-crm-handler"
     grep -q 'name="allow-migrate"' "$root$cib"
     for name in n1 n2; do printf '%s\n' '#!/bin/sh' 'echo throw-away' | install /dev/stdin "$root/etc/binome/fence-$name"; done
     chroot "$root" /usr/local/bin/systemctl enable corosync corosync-qdevice pacemaker

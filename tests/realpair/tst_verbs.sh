@@ -92,7 +92,8 @@ scene_shutdown()
     routine node shutdown n1
     is_off n1
     all_run n2
-    act power n1 identify
+    fails act power n1 identify
+    output_matches 'Not confirmed.*The LED can only be checked on the machine'
     rm "$world/n1/identified"
     with_boot n1 power n1 on
     is_back
@@ -209,7 +210,8 @@ scene_failed_start()
 scene_configuration()
 {
     local name daemon
-    sed 's/token: 5000/token: 6000/' "$here/corosync.conf" >"$world/new.conf"
+    # corosync reloads the token, but reads the second setting only when it starts.
+    sed 's/token: 5000/token: 6000/; $a system {\n    sched_rr: no\n}' "$here/corosync.conf" >"$world/new.conf"
     "$binomectl" conf activate "$world/profile.json" "$world/new.conf" --yes --confirm realpair --reason "a test" \
         >"$world/last-output" 2>&1
     for name in n1 n2; do like '= 6000' on "$name" corosync-cmapctl -g runtime.config.totem.token; done
