@@ -52,6 +52,9 @@ Message hostPathObstacle(const CheckedMove &move, const GuestDisk &disk)
     const bool isIgnored = move.guest.isContainer && !move.files.disks.contains(disk);
     if (disk.markedShared || isIgnored)
         return {};
+    if (disk.inSnapshot)
+        return Message::tr("a snapshot refers to the local device %1. Delete that snapshot",
+                           {disk.volume});
     return Message::tr("%1 is a local bind mount or device (%2). Remove it, or add shared=1 if "
                        "both nodes have the same data at this path",
                        {disk.slot, disk.volume});

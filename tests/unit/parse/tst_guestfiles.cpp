@@ -52,12 +52,18 @@ void TstGuestFiles::volumesOfSnapshotsAndUnusedOnesAreKept()
     QCOMPARE(files->settings[100].devices, QStringList{u"ide2"_s});
     QCOMPARE(files->kept,
              QList<GuestDisk>({{100, u"unused0"_s, u"local"_s, u"100/old.raw"_s, 1},
-                               {100, u"virtio0"_s, u"nas"_s, u"100/a.qcow2"_s, 5},
+                               {.guest = 100,
+                                .slot = u"virtio0"_s,
+                                .storage = u"nas"_s,
+                                .volume = u"100/a.qcow2"_s,
+                                .line = 5,
+                                .inSnapshot = true},
                                {.guest = 100,
                                 .slot = u"ide2"_s,
                                 .volume = u"cdrom"_s,
                                 .line = 6,
-                                .skipsReplication = true}}));
+                                .skipsReplication = true,
+                                .inSnapshot = true}}));
 }
 
 void TstGuestFiles::capacityPrefersTheKernelValue()
