@@ -25,6 +25,7 @@ have_left() {
 }
 
 remove_bans 2>/dev/null # an expired ban may have the same id
+members=$(crm_node --partition) || exit
 trap remove_bans EXIT
 trap 'exit 143' HUP INT TERM
 cibadmin --modify --allow-create --scope constraints --xml-text "$bans" || exit
@@ -32,6 +33,8 @@ tick
 end=$((now + seconds)) busy=$now
 while sleep 1; do
   tick
+  # The bans would keep the guests of a failed peer down.
+  [ "$(crm_node --partition)" = "$members" ] || fail "the members of the cluster have changed"
   if ! is_idle; then
     busy=$now
   elif have_left "$@" && is_idle; then
