@@ -64,6 +64,10 @@ private slots:
     }
     void parsesDamagedSimulations() { survivesMutations(u"move-nfs.trial"_s, parsePacemakerTrial); }
     void parsesDamagedFencerOutput() { survivesMutations(u"n1.fencer"_s, parsePacemakerFencer); }
+    void parsesDamagedResourceSettings()
+    {
+        survivesMutations(u"built.configuration"_s, parsePacemakerConfig);
+    }
 };
 
 BINOME_TEST(TstPacemakerMutations)

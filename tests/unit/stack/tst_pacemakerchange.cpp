@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/testmain.h"
 #include "tests/unit/pacemakerpair.h"
+#include "tests/unit/settledcluster.h"
 
 using namespace Core;
 using namespace PacemakerPair;
@@ -33,41 +34,6 @@ ClusterSnapshot afterMove(const QByteArray &before = "-", const QByteArray &afte
             = trial.mid(trial.lastIndexOf("<pacemaker-result")).replace(before, after);
     return outputs.snapshot();
 }
-
-// A cluster that stays in one state and ignores all commands.
-class SettledCluster : public Shell
-{
-public:
-    explicit SettledCluster(const ClusterSnapshot &state)
-        : m_state(std::make_shared<const ClusterSnapshot>(state))
-    {
-    }
-
-    Expected<CommandOutput> run(const NodeName &, const Command &command) override
-    {
-        if (command.program == u"crmadmin")
-            return CommandOutput{.exitCode = 0,
-                                 .out = "Controller on n1 in state " + controller + ": ok\n"};
-        sent << command.arguments.join(u' ');
-        return CommandOutput{.exitCode = 0};
-    }
-    Expected<PowerState> power(const BmcRoute &) override { return PowerState::Unknown; }
-    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
-    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
-    SnapshotPtr freshSnapshot() override { return m_state; }
-    bool sleepFor(std::chrono::milliseconds time) override
-    {
-        return (waited += time) < std::chrono::minutes(1);
-    }
-    void reportProgress(const StepProgress &) override { }
-
-    QByteArray controller = "S_IDLE";
-    QStringList sent;
-    std::chrono::milliseconds waited{0};
-
-private:
-    const SnapshotPtr m_state;
-};
 
 ActionPlan moveOfNfs()
 {
