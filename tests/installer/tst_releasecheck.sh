@@ -40,6 +40,7 @@ ready()
     echo deb >build/packages/binome-cli_1.2.3_amd64.deb
     echo exe >build/windows/binome-1.2.3-windows-x86-64-setup.exe
     git init -q . && commit
+    echo "setup $(git rev-parse HEAD)" >build/whole-stack.passed
 }
 refused()
 {
@@ -80,5 +81,11 @@ ready; echo '{"code": "m2", "text": "Two"}' >>translations/messages.jsonl; commi
 refused "a stored message is not protected" "released-messages.txt"
 ready; mv build/windows/binome-1.2.{3,2}-windows-x86-64-setup.exe
 refused "the installer is an older one" "no installer for Windows"
+ready; rm build/whole-stack.passed
+refused "the whole stack has not run" "wholestack"
+ready; mkdir core; echo x >core/new.cpp; commit
+refused "the whole stack ran on older code" "wholestack"
+ready; sed -i 's/$/-dirty/' build/whole-stack.passed
+refused "the whole stack ran on uncommitted code" "wholestack"
 
 exit "$((failures > 0))"

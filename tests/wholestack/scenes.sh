@@ -1,0 +1,207 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# scenes.sh BIN_FOLDER [SCENE...]: runs in the world of run.sh. Only binomectl changes the cluster.
+# shellcheck disable=SC2317 # the scenes are called by name
+# shellcheck source-path=SCRIPTDIR source=servers.sh
+source "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
+# shellcheck source=judge.sh
+source "${self%/*}/judge.sh"
+
+all_scenes=(setup second_guest migration maintenance update fence power_on power_drill network_drill quorum_drill
+    cable disk stop cold_start)
+binomectl=$1/binomectl
+export BINOME_DATA=$state/desk LC_ALL=C.UTF-8
+
+ctl()
+{
+    log_event "binomectl $*"
+    "$binomectl" "$1" "$state/profile.json" "${@:2}" --lang en 2>&1 | tee "$state/last-output" \
+        | while IFS= read -r line; do printf '    %(%T)T %s\n' -1 "$line"; done
+}
+act() { ctl "$@" --yes --reason "a test" --bmc-password-file "$state/bmc-password"; }
+
+# There is no /dev/ipmi0, so the profile gives the GUID of each BMC.
+node_profile()
+{
+    cat <<END
+{"name": "$1", "address": "${address[$1]}", "identityFile": "$state/key", "bmc": "fence@${address[bmc-$1]}",
+ "setup": {"replicationAddress": "${crossed[$1]}/24", "replicationInterface": "vec1", "disk": "/dev/ubdb",
+           "bmcGuid": "a123456789abcdefa123456789abcde${1#n}"}}
+END
+}
+write_profile()
+{
+    install -m 600 /dev/stdin "$state/bmc-password" <<<throw-away
+    cat >"$state/profile.json" <<END
+{"formatVersion": 1, "name": "pair", "role": "administrator",
+ "setup": {"guestName": "$1", "guestMemory": "128", "guestDisk": "16M", "guestBridge": "br0",
+           "guestImage": "/srv/guest.img", "drbdPrimaries": "two"},
+ "machines": [$(node_profile n1), $(node_profile n2),
+  {"name": "qs", "kind": "quorumServer", "address": "${address[qs]}", "identityFile": "$state/key"}]}
+END
+}
+fingerprint() { ssh-keygen -l -f "$state/$1/key.pub" | awk '{ print $2 }'; }
+spread_guests() { [ "$(host_of vm1)" != "$(host_of vm2)" ] || act migrate vm2; }
+
+scene_setup()
+{
+    local node
+    for node in n1 n2; do power_on "$node" 0; done
+    for node in n1 n2; do poll_interval=2 wait_for 300 on "$node" true; done
+    write_profile vm1
+    ctl trust "$(fingerprint n1)" "$(fingerprint n2)" "$(fingerprint qs)"
+    act setup apply --confirm "n1-data n2-data" --confirm vm1 --confirm n1 --confirm n2
+    expected_boots[vm1]=2 # its first start, and the drill
+}
+
+scene_second_guest()
+{
+    local stage
+    write_profile vm2
+    for stage in storage guest migration; do act setup apply "$stage" --confirm vm2; done
+    expected_boots[vm2]=1
+}
+
+scene_migration()
+{
+    local home
+    home=$(host_of vm1)
+    act migrate vm1
+    [ "$(host_of vm1)" = "$(peer_of "$home")" ]
+    act migrate vm1
+    [ "$(host_of vm1)" = "$home" ]
+}
+
+scene_maintenance()
+{
+    local first node
+    first=$(host_of vm1)
+    for node in "$first" "$(peer_of "$first")"; do
+        act node maintenance "$node"
+        [ "$(host_of vm1)" = "$(peer_of "$node")" ]
+        act node end-maintenance "$node"
+        judge
+    done
+}
+
+# Installs version 1 of a package, and offers version 2, which asks for a reboot.
+offer_upgrade()
+{
+    mkdir -p /tmp/package/DEBIAN && cd /srv/repository || return
+    for version in 1 2; do
+        printf '%s\n' "Package: sample" "Version: $version" "Architecture: all" "Maintainer: root" "Description: sample" \
+            >/tmp/package/DEBIAN/control
+        printf '#!/bin/sh\n[ %s = 1 ] || touch /run/reboot-required\n' "$version" \
+            | install /dev/stdin /tmp/package/DEBIAN/postinst
+        dpkg-deb -Znone --build /tmp/package "sample-$version.deb"
+    done
+    dpkg -i sample-1.deb
+    printf '%s\n' "$(</tmp/package/DEBIAN/control)" "Filename: ./sample-2.deb" "Size: $(stat -c %s sample-2.deb)" \
+        "SHA256: $(sha256sum sample-2.deb | cut -d ' ' -f 1)" >Packages
+    apt-get -qq update
+}
+scene_update()
+{
+    local node
+    local -A before=([n1]=$(node_boots n1) [n2]=$(node_boots n2))
+    on_both "set -e; $(declare -f offer_upgrade); offer_upgrade >/dev/null"
+    act node update-both n1
+    for node in n1 n2; do
+        [ "$(node_boots "$node")" = $((before[$node] + 1)) ]
+        [ "$(on "$node" dpkg-query --show sample)" = $'sample\t2' ]
+    done
+}
+
+# lose_host_of_vm1 COMMAND...
+lose_host_of_vm1()
+{
+    local node
+    node=$(host_of vm1)
+    expect_boot_of_guests_on "$node"
+    act "$@" "$node" --confirm "$node"
+}
+scene_fence() { lose_host_of_vm1 fence; }
+scene_power_drill() { lose_host_of_vm1 node test-power-loss; }
+scene_network_drill() { lose_host_of_vm1 node test-network-loss; }
+scene_quorum_drill() { act node test-quorum-loss; }
+
+scene_power_on()
+{
+    local node
+    node=$(host_of vm1)
+    act node shutdown "$node"
+    is_off "$node"
+    act power "$node" on
+}
+
+is_demoted() { [ "$(on "$1" drbdadm role "$2")" = Secondary/Unknown ]; }
+scene_cable()
+{
+    local guest
+    local -A home
+    spread_guests
+    for guest in $(guests); do home[$guest]=$(host_of "$guest"); done
+    log_event "the replication cable is pulled"
+    unplug n2-cross
+    for guest in "${!home[@]}"; do
+        poll_interval=3 wait_for 300 is_demoted "$(peer_of "${home[$guest]}")" "$guest"
+        writes "${home[$guest]}" "$guest"
+    done
+    ctl status || [ $? = 1 ]
+    log_event "the replication cable is plugged in"
+    plug n2-cross between
+}
+
+is_diskless() { [[ $(on "$1" cat /proc/drbd) != *ds:UpToDate/* ]]; }
+is_online() { [[ $(on "$1" crm_mon -1) == *"Online: [ n1 n2 ]"* ]]; }
+scene_disk()
+{
+    local node
+    node=$(peer_of "$(host_of vm1)")
+    break_disk "$node"
+    poll_interval=2 wait_for 60 is_diskless "$node"
+    act node shutdown "$node"
+    new_disk "$node"
+    power_on "$node"
+    poll_interval=5 wait_for 300 is_online "$node"
+    act setup apply replace-disk --new-disk "$node:/dev/ubdb" --confirm "$node-data"
+}
+
+# After this scene and "run.sh down", a copy of the folder is a saved state. It resumes with cold_start.
+scene_stop()
+{
+    act node stop-both n2
+    is_off n1
+    is_off n2
+}
+scene_cold_start()
+{
+    local guest
+    for guest in $(guests); do expect_boot "$guest"; done
+    act node cold-start n1
+}
+
+report_failure()
+{
+    [ "$BASHPID" = $$ ] || return 0
+    printf '%s\n' "FAIL!  : $scene: $(sed -n "${BASH_LINENO[0]}p" "${BASH_SOURCE[1]}")" "$(counters)" \
+        "$(tail -n 20 "$state/events")"
+}
+trap report_failure ERR
+
+scenes=("${@:2}")
+[ $# -gt 1 ] || mapfile -t scenes < <(printf '%s\n' "${all_scenes[@]}" | grep -vxFf <(cut -d ' ' -f 1 "$state/passed"))
+for scene in "${scenes[@]}"; do
+    [[ " ${all_scenes[*]} " == *" $scene "* ]] || { say "unknown scene $scene; use: ${all_scenes[*]}" && exit 64; }
+done
+commit=$(git -C "${self%/*}" describe --always --dirty --exclude='*' 2>/dev/null || say unknown)
+for scene in "${scenes[@]}"; do
+    began=$SECONDS
+    remember_boots
+    "scene_$scene"
+    [ "$scene" = stop ] || judge
+    say "$scene $commit" >>"$state/passed"
+    say "PASS   : $scene, $((SECONDS - began)) s"
+done
