@@ -5331,6 +5331,7 @@
     </message>
     <message>
         <source>Pacemaker will recalculate the placement of %1 at the next cluster recheck. The plan shows the worst case.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pacemaker recalculera le placement de %1 à la prochaine réévaluation du cluster. Le plan présente le cas le plus défavorable.</translation>
     </message>
     <message>
@@ -5343,6 +5344,7 @@
     </message>
     <message>
         <source>Standby will demote %1, so resources that depend on it cannot migrate live. Move them first to avoid an outage.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La mise en standby rétrogradera %1&#xa0;: les ressources qui en dépendent ne pourront pas migrer à chaud. Déplacez-les d’abord pour éviter une coupure.</translation>
     </message>
     <message>
@@ -19153,6 +19155,7 @@
     </message>
     <message>
         <source>Give the confirmation text. Required with --yes if the plan overrides a safeguard or leaves another service stopped.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Fournit le texte de confirmation. Requis avec --yes si le plan outrepasse une protection ou laisse un autre service arrêté.</translation>
     </message>
     <message>
@@ -20596,11 +20599,11 @@
     </message>
     <message>
         <source>“%1” contains a control character. In a path, write each backslash twice, or use /.</source>
-        <translation>« %1 » contient un caractère de contrôle. Dans un chemin, doublez chaque barre oblique inverse, ou utilisez /.</translation>
+        <translation>«&#xa0;%1&#xa0;» contient un caractère de contrôle. Dans un chemin, doublez chaque barre oblique inverse, ou utilisez /.</translation>
     </message>
     <message>
         <source>“%1” appears twice. The empty value is ignored.</source>
-        <translation>« %1 » apparaît deux fois. La valeur vide est ignorée.</translation>
+        <translation>«&#xa0;%1&#xa0;» apparaît deux fois. La valeur vide est ignorée.</translation>
     </message>
     <message>
         <source>%1 requires a file name</source>
@@ -20616,19 +20619,307 @@
     </message>
     <message>
         <source>The BMC of %1 has not been queried; its password may be missing. The shutdown is complete when %1 has left the cluster and stopped responding. Check that it is off before you unplug it</source>
-        <translation>Le BMC de %1 n’a pas été interrogé ; son mot de passe manque peut-être. L’arrêt est terminé quand %1 a quitté le cluster et ne répond plus. Vérifiez qu’il est éteint avant de le débrancher</translation>
+        <translation>Le BMC de %1 n’a pas été interrogé&#xa0;; son mot de passe manque peut-être. L’arrêt est terminé quand %1 a quitté le cluster et ne répond plus. Vérifiez qu’il est éteint avant de le débrancher</translation>
     </message>
     <message>
         <source>The BMC of %1 has not been queried: its password is missing, or this computer has no access to it. Press the node&apos;s power button after confirming</source>
-        <translation>Le BMC de %1 n’a pas été interrogé : son mot de passe manque, ou ce poste n’y a pas accès. Appuyez sur le bouton d’alimentation du nœud après avoir confirmé</translation>
+        <translation>Le BMC de %1 n’a pas été interrogé&#xa0;: son mot de passe manque, ou ce poste n’y a pas accès. Appuyez sur le bouton d’alimentation du nœud après avoir confirmé</translation>
     </message>
     <message>
         <source>The BMC of %1 has not been queried; its password may be missing. If fencing leaves the node off, you must power it on yourself</source>
-        <translation>Le BMC de %1 n’a pas été interrogé ; son mot de passe manque peut-être. Si le fencing laisse le nœud éteint, vous devrez le rallumer vous-même</translation>
+        <translation>Le BMC de %1 n’a pas été interrogé&#xa0;; son mot de passe manque peut-être. Si le fencing laisse le nœud éteint, vous devrez le rallumer vous-même</translation>
     </message>
     <message>
         <source>Unknown key “%1”. Write “jumpHost” in the machines of the profile, or remove this key to connect directly.</source>
-        <translation>Clé « %1 » inconnue. Écrivez « jumpHost » dans les machines du profil, ou supprimez cette clé pour vous connecter directement.</translation>
+        <translation>Clé «&#xa0;%1&#xa0;» inconnue. Écrivez «&#xa0;jumpHost&#xa0;» dans les machines du profil, ou supprimez cette clé pour vous connecter directement.</translation>
+    </message>
+    <message>
+        <source>Only one copy will stay up to date. Guests that use %1 cannot fail over until it has resynced</source>
+        <translation>Une seule copie restera à jour. Les VM qui utilisent %1 ne pourront pas basculer avant la resynchronisation</translation>
+    </message>
+    <message>
+        <source>Ask the guests of %1 that are not under HA to shut down</source>
+        <translation>Demander l’arrêt des VM hors HA de %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot start on %2 until %3 has resynced. The current data is only on %4</source>
+        <translation>Impossible de démarrer %1 sur %2 avant la resynchronisation de %3. Seul %4 a les données à jour</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected, and it is unknown which copy is newer. Guests started on another node may use outdated data</source>
+        <translation>La ressource %1 est déconnectée et la copie la plus récente n’est pas connue. Les VM démarrées sur un autre nœud risquent d’utiliser des données périmées</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected. Neither copy has changed so far</source>
+        <translation>La ressource %1 est déconnectée. Aucune copie n’a encore été modifiée</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected. Each copy may have changes that the other lacks</source>
+        <translation>La ressource %1 est déconnectée. Chaque copie peut contenir des modifications absentes de l’autre</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected. The current data is only on %2</source>
+        <translation>La ressource %1 est déconnectée. Seul %2 a les données à jour</translation>
+    </message>
+    <message>
+        <source>Guests that use %1 cannot start on %3 until it has resynced. The current data is only on %2</source>
+        <translation>Les VM qui utilisent %1 ne peuvent pas démarrer sur %3 avant la resynchronisation. Seul %2 a les données à jour</translation>
+    </message>
+    <message>
+        <source>Prepare the plan</source>
+        <translation>Préparer le plan</translation>
+    </message>
+    <message>
+        <source>Repeat the pre-checks</source>
+        <translation>Refaire les vérifications préalables</translation>
+    </message>
+    <message>
+        <source>Verify the end state</source>
+        <translation>Vérifier l’état final</translation>
+    </message>
+    <message>
+        <source>This action requires a typed confirmation, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
+        <translation>Cette action exige un texte de confirmation&#xa0;: --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>Give the confirmation text. Required with --yes if the plan overrides a safeguard, overwrites data or leaves another service stopped. Repeat it for several plans.</source>
+        <translation>Fournir le texte de confirmation. Obligatoire avec --yes si le plan contourne une protection, écrase des données ou laisse un autre service arrêté. À répéter pour plusieurs plans.</translation>
+    </message>
+    <message>
+        <source>%1. The shutdown continues</source>
+        <translation>%1. L’arrêt se poursuit</translation>
+    </message>
+    <message>
+        <source>Check the machines</source>
+        <translation>Vérifier les machines</translation>
+    </message>
+    <message>
+        <source>This run stops at the first plan that lacks its confirmation. To finish in one run, add:</source>
+        <translation>L’exécution s’arrêtera au premier plan non confirmé. Pour tout appliquer en une fois, ajoutez&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Still working after %1: %2</source>
+        <translation>En cours depuis %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1. The old node may hold newer writes until replication erases them. To pause a job: pvesr disable JOB</source>
+        <translation>%1. L’ancien nœud peut détenir des écritures plus récentes, jusqu’à ce que la réplication les efface. Pour suspendre une tâche&#xa0;: pvesr disable JOB</translation>
+    </message>
+    <message>
+        <source>Repair the replication link. DRBD then reconnects and resyncs automatically</source>
+        <translation>Réparez le lien de réplication. DRBD se reconnecte et se resynchronise ensuite automatiquement</translation>
+    </message>
+    <message>
+        <source>repairing the link is enough; keep DRBD&apos;s constraint, which stops %1 from using the outdated copy on %2</source>
+        <translation>il suffit de réparer le lien&#xa0;; conservez la contrainte de DRBD, qui empêche %1 d’utiliser la copie périmée de %2</translation>
+    </message>
+    <message>
+        <source>the current data is on %3; keep DRBD&apos;s constraint, which stops %1 from using the outdated copy on %2</source>
+        <translation>les données à jour sont sur %3&#xa0;; conservez la contrainte de DRBD, qui empêche %1 d’utiliser la copie périmée de %2</translation>
+    </message>
+    <message>
+        <source>DRBD pauses the disk I/O of any guest on %2 that uses %1, until %3 is confirmed down</source>
+        <translation>DRBD suspend les E/S disque de toute VM de %2 qui utilise %1, jusqu’à la confirmation de l’arrêt de %3</translation>
+    </message>
+    <message>
+        <source>DRBD pauses the disk I/O of %1 on %2 until %3 is confirmed down</source>
+        <translation>DRBD suspend les E/S disque de %1 sur %2 jusqu’à la confirmation de l’arrêt de %3</translation>
+    </message>
+    <message>
+        <source>The DRBD handler on %1 does not prefer the node that runs the guest. If the replication link fails, that node may be fenced.</source>
+        <translation>Le script DRBD de %1 ne favorise pas le nœud qui exécute la VM. Si le lien de réplication est coupé, ce nœud risque de subir un fencing.</translation>
+    </message>
+    <message>
+        <source>Newer writes at risk: %1</source>
+        <translation>Écritures récentes menacées&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 failed over to its replica on %3, so %2 may hold newer writes. The next replication or migration to %2 erases them</source>
+        <translation>%1 a basculé sur son réplica de %3&#xa0;: %2 peut donc détenir des écritures plus récentes. La prochaine réplication ou migration vers %2 les efface</translation>
+    </message>
+    <message>
+        <source>%1 may hold newer writes, which the next replication erases</source>
+        <translation>%1 peut détenir des écritures plus récentes, que la prochaine réplication efface</translation>
+    </message>
+    <message>
+        <source>Replication is paused. Copy the data that you need from the volumes on %1, then run on %2: %3</source>
+        <translation>La réplication est suspendue. Copiez les données utiles depuis les volumes de %1, puis exécutez sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>To keep the newer writes, pause replication until you have copied the volumes on %1. Run on %2: %3</source>
+        <translation>Pour conserver ces écritures, suspendez la réplication le temps de copier les volumes de %1. Exécutez sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>link down, current data on %1</source>
+        <translation>lien coupé, données à jour sur %1</translation>
+    </message>
+    <message>
+        <source>writes to %1 pause, then continue on one copy; no failover until the link is restored</source>
+        <translation>les écritures sur %1 sont suspendues, puis reprennent sur une seule copie&#xa0;; pas de bascule avant le retour du lien</translation>
+    </message>
+    <message>
+        <source>writes to %1 pause while the nodes race to stay Primary; Pacemaker demotes the loser, and fences it only if its guest cannot be stopped</source>
+        <translation>les écritures sur %1 sont suspendues pendant que les nœuds se disputent le rôle Primary&#xa0;; le perdant est rétrogradé et ne subit un fencing que si sa VM ne peut pas être arrêtée</translation>
+    </message>
+    <message>
+        <source>no restart, unless the guest&apos;s node loses the race</source>
+        <translation>pas de redémarrage, sauf si le nœud de la VM perd la course</translation>
+    </message>
+    <message>
+        <source>DRBD&apos;s constraint prevents a start on the outdated copy of %1 on %2</source>
+        <translation>la contrainte de DRBD empêche le démarrage sur la copie périmée de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 has only the data from before the failover</source>
+        <translation>%1 n’a que les données d’avant la bascule</translation>
+    </message>
+    <message>
+        <source>Join %1 in standby</source>
+        <translation>Ajouter %1 en standby</translation>
+    </message>
+    <message>
+        <source>%1 is running resources, and %2 cannot take them over while it is in standby.</source>
+        <translation>%1 exécute des ressources que %2 ne peut pas reprendre tant qu’il est en standby.</translation>
+    </message>
+    <message>
+        <source>%1 has not entered maintenance, so HA may move guests to it. Check “ha-manager status”, then apply this stage again.</source>
+        <translation>%1 n’est pas passé en maintenance&#xa0;: la HA peut y déplacer des VM. Consultez «&#xa0;ha-manager status&#xa0;», puis appliquez de nouveau cette phase.</translation>
+    </message>
+    <message>
+        <source>Put the new node %1 in maintenance</source>
+        <translation>Mettre le nouveau nœud %1 en maintenance</translation>
+    </message>
+    <message>
+        <source>HA could move guests to %1 before it enters maintenance, because these groups or rules prefer it: %2. Give %3 the same priority in them until %1 has joined.</source>
+        <translation>La HA pourrait déplacer des VM vers %1 avant son passage en maintenance, car ces groupes ou règles le privilégient&#xa0;: %2. Donnez-y la même priorité à %3 jusqu’à l’ajout de %1.</translation>
+    </message>
+    <message>
+        <source>Record that %1 must enter maintenance</source>
+        <translation>Enregistrer que %1 doit passer en maintenance</translation>
+    </message>
+    <message>
+        <source>Setup leaves %1 in maintenance, so there is no failover. Once its storage and replicas are ready, end the maintenance from the node&apos;s menu, or run: %2</source>
+        <translation>L’assistant laisse %1 en maintenance&#xa0;: aucune bascule n’est possible. Quand son stockage et ses réplicas sont prêts, sortez-le de maintenance depuis son menu, ou lancez&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>New node not in maintenance</source>
+        <translation>Nouveau nœud hors maintenance</translation>
+    </message>
+    <message>
+        <source>LINSTOR manages %1, so Binôme does not replace its disk. Repair the storage pool, then recreate the replica with LINSTOR.</source>
+        <translation>LINSTOR gère %1&#xa0;: Binôme ne remplace donc pas son disque. Réparez le pool de stockage, puis recréez le réplica avec LINSTOR.</translation>
+    </message>
+    <message>
+        <source>Start Pacemaker on %1 first</source>
+        <translation>Démarrer d’abord Pacemaker sur %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker does not show %1 online. Check “journalctl -u pacemaker” there.</source>
+        <translation>Pacemaker ne voit pas %1 en ligne. Consultez «&#xa0;journalctl -u pacemaker&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>Put %1 in standby before it joins</source>
+        <translation>Mettre %1 en standby avant son ajout</translation>
+    </message>
+    <message>
+        <source>Setup leaves %1 in standby, so there is no failover. Once its storage, applications and fencing are ready, end the standby from the node&apos;s menu, or run: %2</source>
+        <translation>L’assistant laisse %1 en standby&#xa0;: aucune bascule n’est possible. Quand son stockage, ses applications et son fencing sont prêts, sortez-le du standby depuis son menu, ou lancez&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 did not reply within a minute. Check the load of the machine, then try again.</source>
+        <translation>%1 n’a pas répondu en une minute. Vérifiez la charge de la machine, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>This upgrades LINSTOR on %1 from %2 to %3. Guests may fail to start or migrate until the controller and all satellites have the same version. Upgrade LINSTOR on all its machines first, including the tiebreaker</source>
+        <translation>LINSTOR passera de %2 à %3 sur %1. Le démarrage et la migration des VM peuvent échouer tant que le contrôleur et tous les satellites n’ont pas la même version. Mettez d’abord LINSTOR à jour sur toutes ses machines, y compris le tiebreaker</translation>
+    </message>
+    <message>
+        <source>Migrate %1 live, then put %2 into standby</source>
+        <translation>Migrer %1 à chaud, puis mettre %2 en standby</translation>
+    </message>
+    <message>
+        <source>Keep this constraint until both copies are in sync. DRBD&apos;s unfence handler then removes it</source>
+        <translation>Conservez cette contrainte jusqu’à la synchronisation des deux copies. Le gestionnaire unfence de DRBD la supprime alors</translation>
+    </message>
+    <message>
+        <source>Pacemaker may change the placement of %1 in a later transition. The plan shows the worst case.</source>
+        <translation>Pacemaker peut modifier le placement de %1 lors d’une transition ultérieure. Le plan présente le cas le plus défavorable.</translation>
+    </message>
+    <message>
+        <source>the current data is only on %1; DRBD&apos;s constraint must stay until %2 has resynced</source>
+        <translation>seul %1 a les données à jour&#xa0;; la contrainte de DRBD doit rester jusqu’à la resynchronisation de %2</translation>
+    </message>
+    <message>
+        <source>Pacemaker would not start it on %1; check its dependencies, but keep DRBD&apos;s constraint until both copies are in sync</source>
+        <translation>Pacemaker ne démarrerait pas la ressource sur %1&#xa0;; vérifiez ses dépendances, mais conservez la contrainte de DRBD jusqu’à la synchronisation des deux copies</translation>
+    </message>
+    <message>
+        <source>%1 cannot move to %2: %3</source>
+        <translation>Impossible de déplacer %1 vers %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>%1 is a local bind mount or device (%2). Remove it, or add shared=1 if both nodes have the same data at this path</source>
+        <translation>%1 est un montage bind ou un périphérique local (%2). Retirez-le, ou ajoutez shared=1 si les deux nœuds ont les mêmes données à cet emplacement</translation>
+    </message>
+    <message>
+        <source>storage %1 lacks the content type “%2” in storage.cfg</source>
+        <translation>le stockage %1 n’a pas le type de contenu «&#xa0;%2&#xa0;» dans storage.cfg</translation>
+    </message>
+    <message>
+        <source>a snapshot refers to the local CD image %1. Delete that snapshot</source>
+        <translation>un snapshot fait référence à l’image CD locale %1. Supprimez ce snapshot</translation>
+    </message>
+    <message>
+        <source>drive %1 contains the local CD image %2. Eject it first</source>
+        <translation>le lecteur %1 contient l’image CD locale %2. Éjectez-la d’abord</translation>
+    </message>
+    <message>
+        <source>%1 is a linked clone on local storage. Move the volume to another storage to make it a full copy</source>
+        <translation>%1 est un clone lié sur un stockage local. Déplacez le volume vers un autre stockage pour en faire une copie complète</translation>
+    </message>
+    <message>
+        <source>the local volume %1 belongs to guest %2. Reassign or remove it</source>
+        <translation>le volume local %1 appartient à la VM %2. Réaffectez-le ou retirez-le</translation>
+    </message>
+    <message>
+        <source>this migration cannot copy the snapshots of the local volume %1. Delete them first</source>
+        <translation>cette migration ne peut pas copier les snapshots du volume local %1. Supprimez-les d’abord</translation>
+    </message>
+    <message>
+        <source>storage %1 is not defined in storage.cfg</source>
+        <translation>le stockage %1 n’est pas défini dans storage.cfg</translation>
+    </message>
+    <message>
+        <source>bridge %1 exists only on %2</source>
+        <translation>le pont %1 n’existe que sur %2</translation>
+    </message>
+    <message>
+        <source>its replication job %1 is being removed. Wait until the job is gone</source>
+        <translation>sa tâche de réplication %1 est en cours de suppression. Attendez qu’elle disparaisse</translation>
+    </message>
+    <message>
+        <source>The last replication of %1 failed. If it fails again, the migration aborts after the guest has been stopped</source>
+        <translation>La dernière réplication de %1 a échoué. En cas de nouvel échec, la migration est abandonnée alors que la VM est déjà arrêtée</translation>
+    </message>
+    <message>
+        <source>HA will migrate %1 back to %2 (%3), which erases the newer writes even while replication is paused. To keep them, disable failback first</source>
+        <translation>La HA ramènera %1 sur %2 (%3), ce qui efface les écritures récentes même si la réplication est suspendue. Pour les conserver, désactivez d’abord le failback</translation>
+    </message>
+    <message>
+        <source>%1 may hold newer writes of %2 from before the failover, and this action erases them. %3</source>
+        <translation>%1 peut détenir des écritures plus récentes de %2, faites avant la bascule, et cette action les efface. %3</translation>
+    </message>
+    <message>
+        <source>%1 may hold newer writes of %2 from before the failover. Once it has rejoined, the next replication erases them. %3</source>
+        <translation>%1 peut détenir des écritures plus récentes de %2, faites avant la bascule. Après son retour, la prochaine réplication les efface. %3</translation>
+    </message>
+    <message>
+        <source>To keep those changes, pause replication before %1 returns: pvesr disable %2</source>
+        <translation>Pour conserver ces modifications, suspendez la réplication avant le retour de %1&#xa0;: pvesr disable %2</translation>
+    </message>
+    <message>
+        <source>a snapshot refers to the local device %1. Delete that snapshot</source>
+        <translation>un snapshot fait référence au périphérique local %1. Supprimez ce snapshot</translation>
     </message>
 </context>
 <context>
