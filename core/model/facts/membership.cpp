@@ -164,4 +164,15 @@ qsizetype countNodesByServerVote(const ClusterSnapshot &snapshot, bool counted)
                                      return countsQuorumDisk(node.machine, snapshot) == counted;
                                  });
 }
+
+QList<PacemakerBan> bindingBansOn(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    QList<PacemakerBan> bans;
+    for (const NodeFact<PacemakerStatus> &status : reportsOfFact(snapshot, &Machine::pacemaker)) {
+        if (status.machine.name == node || status.reported.quorate == true)
+            bans << status.reported.bans;
+    }
+    bans.removeIf([&node](const PacemakerBan &ban) { return ban.node != node; });
+    return bans;
+}
 } // namespace Core

@@ -51,4 +51,7 @@ bool expectsQuorumServer(const ClusterSnapshot &snapshot);
 
 // The number of reachable nodes that report having, or lacking, the vote of the quorum server.
 qsizetype countNodesByServerVote(const ClusterSnapshot &snapshot, bool counted);
+// The bans from `node` that it reports itself, or that a quorate node does. An isolated node cannot
+// constrain its peer.
+QList<PacemakerBan> bindingBansOn(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -4,6 +4,7 @@
 
 #include "core/base/shortlist.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/drbdpolicy.h"
 
@@ -54,19 +55,14 @@ bool isBannedByFenceHandler(const ResourceName &volume, const NodeName &node,
                             const ClusterSnapshot &snapshot)
 {
     const auto matches = [&](const PacemakerBan &ban) {
-        if (ban.node != node || !isFenceHandlerBan(ban))
+        if (!isFenceHandlerBan(ban))
             return false;
         // The id is that of the constraint's rule, or of the constraint.
         const QString prefix = handlerBanPrefix + resourceOfVolume(volume).text();
         return ban.id == prefix + "-rule-"_L1 + ban.resource
             || ban.id == prefix + u'-' + ban.resource;
     };
-    return std::ranges::any_of(
-        reportsOfFact(snapshot, &Machine::pacemaker), [&](const NodeFact<PacemakerStatus> &status) {
-            // An isolated node cannot constrain its peer.
-            const bool isBinding = status.machine.name == node || status.reported.quorate == true;
-            return isBinding && std::ranges::any_of(status.reported.bans, matches);
-        });
+    return std::ranges::any_of(bindingBansOn(node, snapshot), matches);
 }
 
 Message survivorPauseText(const NodeName &lost, const QList<GuestView> &guests,

@@ -5,6 +5,7 @@
 #include "core/base/command.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/replicationjob.h"
 
 #include <algorithm>
 
@@ -14,21 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// A migration hands the job's state to the new node, and a failover does not. So the node has a
-// replication snapshot that none of its own runs accounts for.
-bool usesReceivedReplica(const Machine &owner, const ZfsReplica &replica)
-{
-    const VmPlacements *placements = freshFact(owner, owner.placements);
-    const PveReplicationRuns *runs = freshFact(owner, owner.pveReplicationRuns);
-    if (!placements || !runs)
-        return false;
-    const VmPlacement *placement = firstWith(*placements, &VmPlacement::id, replica.guest);
-    return placement && placement->node == owner.name
-        && std::ranges::none_of(*runs, [&replica](const PveReplicationRun &run) {
-               return run.guest == replica.guest && (run.last || run.lastTry == replica.takenAt);
-           });
-}
-
 // The guest's move can be reported before the job's state, which the scheduler may even discard.
 bool hasMigratedSinceReplica(const Machine &oldNode, const ZfsReplica &replica)
 {
@@ -51,7 +37,8 @@ std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &n
     const Machine &owner = node.machine;
     const GuestReplication *job
         = firstWith(node.reported.copies, &GuestReplication::guest, replica.guest);
-    if (!job || !usesReceivedReplica(owner, replica))
+    const std::optional<EvidenceRef> unrecorded = evidenceOfReceivedReplica(owner, replica);
+    if (!job || !unrecorded)
         return std::nullopt;
     // The scheduler reverses the job up to a minute after the failover.
     const NodeName oldNode = job->target == owner.name ? peerOf(snapshot, owner.name) : job->target;
@@ -62,7 +49,7 @@ std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &n
         .guestName = longGuestName(job->guest, node.reported.settings.value(job->guest).name),
         .oldNode = oldNode,
         .owner = owner.name,
-        .evidence = {owner.zfsReplicas.evidence, owner.pveReplicationRuns.evidence}};
+        .evidence = {owner.zfsReplicas.evidence, *unrecorded}};
 }
 
 QString pvesrCommandsFor(const QString &action, const QList<FailedOverGuest> &all)

@@ -247,6 +247,22 @@ std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const No
     return time;
 }
 
+std::optional<EvidenceRef> evidenceOfReceivedReplica(const Machine &owner,
+                                                     const ZfsReplica &replica)
+{
+    const VmPlacements *placements = freshFact(owner, owner.placements);
+    const PveReplicationRuns *runs = freshFact(owner, owner.pveReplicationRuns);
+    if (!placements || !runs)
+        return std::nullopt;
+    const VmPlacement *placement = firstWith(*placements, &VmPlacement::id, replica.guest);
+    const auto madeIt = [&replica](const PveReplicationRun &run) {
+        return run.guest == replica.guest && (run.last || run.lastTry == replica.takenAt);
+    };
+    if (!placement || placement->node != owner.name || firstOf(*runs, madeIt))
+        return std::nullopt;
+    return owner.pveReplicationRuns.evidence;
+}
+
 SentReplicas replicasSentBy(const Machine &source)
 {
     const PveReplicationRuns *runs = freshFact(source, source.pveReplicationRuns);

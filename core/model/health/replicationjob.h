@@ -36,6 +36,10 @@ const PveReplicationRun *lastRunOf(const GuestReplication &job, const ClusterSna
 // last report of `source` even if it is unreachable. Returns nullopt if no replica is known.
 std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const NodeName &source,
                                        const ClusterSnapshot &snapshot);
+// Set if `owner` has the guest, and a replication snapshot that none of its own runs accounts for.
+// A migration hands the job's state to the new node, and a failover does not.
+std::optional<EvidenceRef> evidenceOfReceivedReplica(const Machine &owner,
+                                                     const ZfsReplica &replica);
 
 // The replicas that one node has made of its guests.
 struct SentReplicas {
