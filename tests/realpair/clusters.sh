@@ -139,7 +139,7 @@ add_bmcs_to_profile()
     action_options=(--bmc-password-file "$world/bmc-password")
 }
 
-has_booted() { [ -d "/proc/$(process_of "$1")/root/run/systemd/system" ] && on "$1" test -e /etc/start-units; }
+has_booted() { [ -d "$(root_of "$1")/run/systemd/system" ] && on "$1" test -e /etc/start-units; }
 
 # start_units_by_hand NODE...: as the administrator of the Inherited cluster does after a boot
 start_units_by_hand()

@@ -8,7 +8,7 @@
 # runs RESOURCE [NODE]: its start has completed
 runs()
 {
-    if [ $# = 1 ]; then runs "$1" n1 || runs "$1" n2; else [ -e "/proc/$(process_of "$2")/root/run/$1" ]; fi
+    if [ $# = 1 ]; then runs "$1" n1 || runs "$1" n2; else [ -e "$(root_of "$2")/run/$1" ]; fi
 }
 # all_run [NODE]
 # shellcheck disable=SC2120

@@ -150,6 +150,7 @@ build_machine()
 
 # Prints the PID of a machine's first process, in the world's namespace. That process exits last.
 process_of() { cat "$world/$1/process" 2>/dev/null; }
+root_of() { say "/proc/$(process_of "$1")/root"; }
 is_on() { kill -0 "$(process_of "$1")" 2>/dev/null; }
 is_off() { ! is_on "$1"; }
 power_on()
