@@ -20726,10 +20726,6 @@
         <translation>DRBD suspend les E/S disque de %1 sur %2 jusqu’à la confirmation de l’arrêt de %3</translation>
     </message>
     <message>
-        <source>The DRBD handler on %1 does not prefer the node that runs the guest. If the replication link fails, that node may be fenced.</source>
-        <translation>Le script DRBD de %1 ne favorise pas le nœud qui exécute la VM. Si le lien de réplication est coupé, ce nœud risque de subir un fencing.</translation>
-    </message>
-    <message>
         <source>Newer writes at risk: %1</source>
         <translation>Écritures récentes menacées&#xa0;: %1</translation>
     </message>
