@@ -16,6 +16,13 @@ namespace
 // In seconds.
 constexpr qint64 outageLeadTime = 15;
 constexpr qint64 failureIsNoticedWithin = 180;
+
+bool isStartingResource(int id, const ClusterView &view)
+{
+    const GuestView *guest = firstWith(view.guests, &GuestView::id, id);
+    return isIdFromGuestName(id) && guest && guest->service
+        && guest->service->state == ServiceState::Starting;
+}
 } // namespace
 
 bool TrackedIncident::isCauseOf(const GuestOutage &outage) const
@@ -60,8 +67,11 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
         m_down << added.guest;
         m_replicas.recordGuestDown(outage.guest, outage.host);
     }
+    // After a clean leave, the node's condition escalates if the handover fails.
+    const bool isHandover = m_record.type == IncidentType::NodeFailure
+        && isStartingResource(outage.guest, moment.view);
     // For a single guest, its condition distinguishes a restart from a lasting outage.
-    if (!m_record.planned && m_record.type != IncidentType::GuestFailure)
+    if (!m_record.planned && m_record.type != IncidentType::GuestFailure && !isHandover)
         m_record.severity = VerdictState::Bad;
     m_record.from = std::min(m_record.from, added.from);
     if (!added.until.isValid())
