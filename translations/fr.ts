@@ -20917,6 +20917,10 @@
         <source>a snapshot refers to the local device %1. Delete that snapshot</source>
         <translation>un snapshot fait référence au périphérique local %1. Supprimez ce snapshot</translation>
     </message>
+    <message>
+        <source>The DRBD handler on %1 does not prefer the node that runs the guest. If the replication link fails, that node may be fenced.</source>
+        <translation>Le script DRBD de %1 ne favorise pas le nœud qui exécute la VM. Si le lien de réplication est coupé, ce nœud risque de subir un fencing.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

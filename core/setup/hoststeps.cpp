@@ -74,8 +74,9 @@ HostsByNode surveyedHosts(const SetupState &state)
 
 Step installCrmHandlerStep(const NodeName &node)
 {
-    const QByteArray script = "#!/bin/bash\n# Runs a DRBD handler, and shows it the node states in "
-                              "the format of Pacemaker 2.1.6.\n"
+    const QByteArray script
+        = "#!/bin/bash\n# Runs a DRBD handler, and shows it the node states in the format of "
+          "Pacemaker 2.1.6.\n# A Primary that does not run the guest lets its peer go first.\n"
         + nodeScript(u"crm-handler.sh"_s).toUtf8();
     return writeStep({node, crmHandlerPath.toString(), script, u"755"_s}, {});
 }

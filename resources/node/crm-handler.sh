@@ -23,5 +23,21 @@ cibadmin()
     esac
 }
 export -f cibadmin
+
+# Whether this node is Primary for one of setup's guests without running it. libvirt is not asked,
+# because it can block on a guest whose I/O is suspended.
+isIdlePrimary()
+{
+    [ -e "/etc/binome/guests/${DRBD_RESOURCE-}.xml" ] || return 1
+    [ ! -e "/run/libvirt/qemu/$DRBD_RESOURCE.pid" ] || return 1
+    grep -qs "^ *${DRBD_MINOR-none}: .* ro:Primary/" /proc/drbd
+}
+
 # Any account can create the default lock folder, which is in /var/lock.
-exec "$1" --lock-dir /run/binome-drbd "${@:2}"
+options=(--lock-dir /run/binome-drbd)
+# Two Primaries race for one constraint, so the guest's node gets a lead of 30 seconds. The handler
+# waits only while Pacemaker reaches the peer. Its limits count from its start, and grow as much.
+if [ "${1##*/}" = crm-fence-peer.sh ] && isIdlePrimary; then
+    options+=(--net-hickup 30 --dc-timeout 50 --timeout 120)
+fi
+exec "$1" "${options[@]}" "${@:2}"

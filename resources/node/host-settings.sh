@@ -16,6 +16,11 @@ hasTimestampsInCib() {
   esac
 }
 
+hasDualPrimaryGuest() {
+  cibadmin --query --scope resources |
+    awk '/name="promoted-max" value="2"/ { dual = 1 } /"\/etc\/binome\/guests\// { guest = 1 } END { exit !(dual && guest) }'
+}
+
 fenceHandlers() {
   # Without a module, drbdadm may expect the syntax of another DRBD version.
   configuration=$(drbdadm dump ||
@@ -23,7 +28,13 @@ fenceHandlers() {
   case $configuration in *fencing*' resource-'*) ;; *) return ;; esac
   printf '%s\n' "$configuration" | sed -n 's/^ *fence-peer  *"*\([^ ";]*\).*/\1/p' | sort -u | while read -r handler; do
     case $handler in
-    */binome-crm-handler) [ -x "$root$handler" ] || echo "missing-handler $handler" ;;
+    */binome-crm-handler)
+      if [ ! -x "$root$handler" ]; then
+        echo "missing-handler $handler"
+      elif ! grep -q net-hickup "$root$handler" && hasDualPrimaryGuest; then
+        echo "outdated-handler $handler"
+      fi
+      ;;
     */crm-fence-peer.sh | */crm-fence-peer.9.sh)
       # A corrected handler tests whether in_ccm is a number.
       hasTimestampsInCib && grep -q in_ccm "$root$handler" &&

@@ -5,6 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/facts/pacemakerdependencies.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/drbdpolicy.h"
 
@@ -44,6 +45,27 @@ PeerFencing peerFencingOf(const ResourceName &volume, const ClusterSnapshot &sna
                                                                      : PeerFencing::OtherHandler;
     }
     return PeerFencing::None;
+}
+
+// The handler recognizes only DRBD 8 and the guests of setup, which are named after their resource.
+bool prefersGuestNode(const ResourceName &volume, const ClusterSnapshot &snapshot)
+{
+    const PacemakerConfig *cib = pacemakerConfigOf(snapshot);
+    const QString guest = volume.text();
+    if (!cib || cib->resources.value(guest).agent != u"VirtualDomain"
+        || cib->resources.value(guest).needs != QStringList{u"drbd-%1-clone"_s.arg(guest)})
+        return false;
+    return std::ranges::all_of(nodesOf(snapshot), [&](const NodeName &node) {
+        const HostSettings *host = freshFact(snapshot, node, &Machine::hostSettings);
+        const DrbdStatus *drbd = freshFact(snapshot, node, &Machine::drbd);
+        const DrbdConfig *files = freshFact(snapshot, node, &Machine::drbdConfig);
+        const DrbdResourceConfig *resource = files ? resourceNamed(*files, volume) : nullptr;
+        const DrbdSetting *handler
+            = resource ? settingOf(*resource, u"handlers/fence-peer"_s) : nullptr;
+        return handler && handler->value.contains(u"/binome-crm-handler") && drbd
+            && drbd->version.startsWith(u'8') && host && host->outdatedFenceHandlers.isEmpty()
+            && host->missingFenceHandlers.isEmpty();
+    });
 }
 
 bool isFenceHandlerBan(const PacemakerBan &ban)

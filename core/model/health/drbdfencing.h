@@ -15,6 +15,9 @@ enum class PeerFencing : quint8 {
 };
 // According to the first reachable node whose configuration suspends I/O.
 PeerFencing peerFencingOf(const ResourceName &volume, const ClusterSnapshot &snapshot);
+// Whether both nodes have the handler of setup that lets the guest's node win a race of two
+// Primaries.
+bool prefersGuestNode(const ResourceName &volume, const ClusterSnapshot &snapshot);
 
 bool isFenceHandlerBan(const PacemakerBan &ban);
 // Whether a constraint of crm-fence-peer forbids promoting the volume's resource on the node.

@@ -16,6 +16,21 @@ Finding hostWarning(const char *id, const NodeName &node, Message text)
             .about = node};
 }
 
+Finding outdatedHandlerFault(const NodeName &node, const QString &handler)
+{
+    if (handler.endsWith(u"/binome-crm-handler"))
+        return hostWarning(
+            "health.host.handlerRace", node,
+            Message::tr("The DRBD handler on %1 does not prefer the node that runs the guest. If "
+                        "the replication link fails, that node may be fenced.",
+                        {node.text()}));
+    return hostWarning(
+        "health.host.fenceHandler", node,
+        Message::tr("The DRBD handler %2 on %1 is too old for this Pacemaker. When the "
+                    "peer is lost, it delays writes or the failover for 90 seconds.",
+                    {node.text(), handler}));
+}
+
 // Reported for the disk with the larger sectors, which is the one that rejects writes.
 QList<Finding> sectorFaults(const NodeName &node, const BackingDisk &disk, const HostsByNode &hosts)
 {
@@ -49,11 +64,7 @@ QList<Finding> fixableHostFaults(const HostsByNode &hosts)
     QList<Finding> faults;
     for (const auto &[node, host] : hosts.asKeyValueRange()) {
         for (const QString &handler : host.outdatedFenceHandlers)
-            faults << hostWarning(
-                "health.host.fenceHandler", node,
-                Message::tr("The DRBD handler %2 on %1 is too old for this Pacemaker. When the "
-                            "peer is lost, it delays writes or the failover for 90 seconds.",
-                            {node.text(), handler}));
+            faults << outdatedHandlerFault(node, handler);
         for (const QString &handler : host.missingFenceHandlers)
             faults << hostWarning("health.host.missingHandler", node,
                                   Message::tr("The DRBD handler %2 is missing on %1. When the peer "

@@ -122,8 +122,8 @@ QList<Consequence> predictReplicationLoss(const QList<GuestView> &guests,
     return lines;
 }
 
-// Two Primaries both call their handler, so either may win. The loser may end up powered off, which
-// also stops guests on other resources.
+// Two Primaries both call their handler, so either may win unless it prefers one. The loser may end
+// up powered off, which also stops guests on other resources.
 void predictReplicationCut(Prediction &prediction, const QList<GuestView> &guests,
                            const QList<ReplicationView> &copies, const Takeover &takeover,
                            const ClusterSnapshot &snapshot)
@@ -135,7 +135,8 @@ void predictReplicationCut(Prediction &prediction, const QList<GuestView> &guest
     for (const ReplicationView &copy : copies) {
         const PeerFencing fencing
             = isEitherSideConnected(copy) ? peerFencingOf(copy.name, snapshot) : PeerFencing::None;
-        if (fencing == PeerFencing::Constraint && isPrimaryOnBoth(copy))
+        if (fencing == PeerFencing::Constraint && isPrimaryOnBoth(copy)
+            && !prefersGuestNode(copy.name, snapshot))
             raced.add(copy);
         else if (fencing == PeerFencing::Constraint && isPrimaryOnEither(copy))
             paused.add(copy);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/nodescript.h"
 #include "core/model/health/hostfindings.h"
 #include "core/parse/hostreport.h"
 #include "tests/testmain.h"
@@ -64,6 +65,21 @@ private slots:
                             policy + "\"/bin/binome-crm-handler " + handler.toUtf8() + "\";");
         QCOMPARE(host.settings().missingFenceHandlers.size(), 1);
         host.stubToolOutput("binome-crm-handler", {});
+        QCOMPARE(host.settings(), HostSettings());
+    }
+
+    void dualPrimaryGuestsNeedAHandlerThatPrefersTheirNode()
+    {
+        const CheckedHost host;
+        host.stubToolOutput("pacemakerd", "Pacemaker 3.0.0");
+        host.stubToolOutput("drbdadm",
+                            "fencing resource-only;\nfence-peer /bin/binome-crm-handler;");
+        host.stubToolOutput("cibadmin",
+                            "<nvpair name=\"promoted-max\" value=\"2\"/>\n<nvpair "
+                            "value=\"/etc/binome/guests/vm1.xml\"/>");
+        host.stubToolOutput("binome-crm-handler", {});
+        QCOMPARE(host.settings().outdatedFenceHandlers.size(), 1);
+        host.write(u"/bin/binome-crm-handler"_s, nodeScript(u"crm-handler.sh"_s).toUtf8());
         QCOMPARE(host.settings(), HostSettings());
     }
 
