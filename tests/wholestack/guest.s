@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# A guest of one boot sector. Three times a second it checks sector 1 against its memory, and writes the next count.
+# A guest of one boot sector. Once a second it checks sector 1 against its memory, and writes the next count.
 # Sector 1: "TICK", count, boots, surprises (a lost write, a second writer or an I/O error), clean shutdowns.
         .code16
         .set mine, 0x8000
@@ -23,7 +23,7 @@ _start: xor %ax, %ax
         incl mine+8
 next:   incl mine+4
         call write
-        mov $6, %cx
+        mov $18, %cx
 1:      sti
         hlt
         loop 1b

@@ -65,6 +65,8 @@ install_system()
     tr -d - </proc/sys/kernel/random/uuid >machine-id
     printf '%s\n' 'source /etc/network/interfaces.d/*' 'auto lo br0' 'iface lo inet loopback' 'iface br0 inet static' \
         " address ${address[$1]}/24" ' bridge_ports vec0' ' bridge_fd 0' ' bridge_hw vec0' >interfaces
+    # QEMU reads its monitor one byte per system call, so asking it for each CPU feature would take minutes.
+    printf '%s\n' 'capability_filters = ["cpu-unavailable-features"]' 'namespaces = []' >qemu.conf
     ssh-keygen -q -t ed25519 -N '' -C '' -f key
     say "${address[$1]} $(<key.pub)" >>../known_hosts
     debugfs -w -f - system >/dev/null 2>&1 <<'END'
@@ -76,5 +78,7 @@ write key /etc/ssh/ssh_host_ed25519_key
 write key.pub /etc/ssh/ssh_host_ed25519_key.pub
 write ../key.pub /root/.ssh/authorized_keys
 write ../guest.img /srv/guest.img
+rm /etc/libvirt/qemu.conf
+write qemu.conf /etc/libvirt/qemu.conf
 END
 )
