@@ -127,7 +127,7 @@ Step copyKeyStep(const KeyCopy &copy)
             return runExpectingSuccess(shell, copy.to, command);
         });
     };
-    const auto verifyFileChecksum = [=](Shell &shell) {
+    const auto verifyKeyWasCopied = [=](Shell &shell) {
         return runChecked(shell, copy.from, read).and_then([&](const CommandOutput &key) {
             const QString line = QString::fromUtf8(copy.prefix + key.out.trimmed());
             return runExpectingSuccess(
@@ -139,7 +139,7 @@ Step copyKeyStep(const KeyCopy &copy)
              .preview = previewOn(copy.from, read) + u'\n' + copy.to.text()
                  + u"# echo \"%1$KEY\" >>%2"_s.arg(QString::fromUtf8(copy.prefix), copy.target)},
             carry,
-            verifyFileChecksum};
+            verifyKeyWasCopied};
 }
 
 std::vector<Step> joinSteps(const SetupState &state)

@@ -168,12 +168,11 @@ void planNodeLeave(NodeDraft &draft)
     const Message title = Message::tr("Stop Pacemaker and corosync on %1", name);
     const Message stillSeen = Message::tr("%1 has not left the cluster yet", name);
     if (pacemakerCommandNode(draft.snapshot, node).isEmpty()) { // no node can report the end state
-        const auto listsStoppedGuest
+        const auto isPacemakerDown
             = [node](const ClusterSnapshot &now) { return !pacemakerStatusOn(node, now); };
         expectLoss(draft.plan, guests);
         return draft.add(managerStep(node, title, pacemakerServiceCommand(leaveScript),
-                                     conditionFrom(listsStoppedGuest, stillSeen),
-                                     pacemakerTimeout));
+                                     conditionFrom(isPacemakerDown, stillSeen), pacemakerTimeout));
     }
     const auto hasLeft = [node, stillSeen](const PacemakerStatus &status) {
         const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);

@@ -58,7 +58,7 @@ const PveHaRule *findBanningRule(const ServiceName &service, const NodeName &to,
                                  const PveHaStatus &status)
 {
     const QList<ServiceName> together = servicesKeptWith(service, status);
-    const auto verifyFileChecksum = [&](const ServiceName &name) {
+    const auto isOnTarget = [&](const ServiceName &name) {
         const PveHaService *other = firstWith(status.services, &PveHaService::name, name);
         return other && !together.contains(name) && (other->node == to || other->target == to);
     };
@@ -66,7 +66,7 @@ const PveHaRule *findBanningRule(const ServiceName &service, const NodeName &to,
         if (!ruleCoversAnyService(rule, together))
             return false;
         if (rule.kind == PveRuleKind::Apart)
-            return std::ranges::any_of(rule.services, verifyFileChecksum);
+            return std::ranges::any_of(rule.services, isOnTarget);
         return rule.kind == PveRuleKind::Nodes && rule.strict && !rule.priorities.contains(to);
     });
 }
