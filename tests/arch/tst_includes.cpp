@@ -75,7 +75,8 @@ private slots:
         row("SSH in its room", "core/transport/x.cpp", "#include <libssh/libssh.h>");
         row("a POSIX call in its file", "core/base/x_posix.cpp", "#include <unistd.h>");
         row("the lab's own folder", "tests/lab/live/x.cpp", "#include \"tests/lab/live/y.h\"");
-        row("a test of core on the lab", "tests/lab/tst_x.cpp", "#include \"core/base/names.h\"");
+        row("a test of core on the lab", "tests/corelab/tst_x.cpp",
+            "#include \"core/base/names.h\"");
         row("a comment", "core/base/x.h", "// #include <QWidget>");
     }
     void anAllowedIncludeIsAccepted()

@@ -54,7 +54,8 @@ private slots:
 
     void aTestMayUseCoreOnTheLab()
     {
-        const auto targets = Arch::targetsOf(u"tests/lab|lab_tests|Qt6::Test binome_core"_s);
+        const auto targets
+            = Arch::targetsOf(u"tests/corelab|corelab_tests|Qt6::Test binome_core"_s);
         QCOMPARE(targets.size(), 1);
         QCOMPARE(Arch::checkLinks(targets), QList<QString>());
     }

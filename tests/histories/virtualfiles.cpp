@@ -66,7 +66,7 @@ std::optional<CommandOutput> VirtualFiles::run(int node, const Core::Command &co
     return file ? success(QByteArray::number(file->size) + '\n') : missing(words.last());
 }
 
-// "sh -c SCRIPT NAME ARGUMENT...". The scripts themselves run in tests/lab.
+// "sh -c SCRIPT NAME ARGUMENT...". The scripts themselves run in tests/corelab.
 std::optional<CommandOutput> VirtualFiles::runScript(int node, const Core::Command &command)
 {
     const QString script = command.arguments.value(1);

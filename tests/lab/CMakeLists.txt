@@ -76,11 +76,3 @@ binome_lab_target(binome-lab binome_labmech${plain})
 find_package(OpenSSL 3 REQUIRED) # for the Redfish service
 target_link_libraries(binome-lab PRIVATE binome_labscenario${plain} binome_labcommon${plain} OpenSSL::SSL)
 add_dependencies(binome-lab binome-lab-command)
-
-if(NOT BUILD_TESTING)
-    return()
-endif()
-binome_test_folder(lab LIBS binome_core LABELS lab live TIMEOUT 1800)
-if(TARGET lab_tests)
-    add_dependencies(lab_tests binome-lab binomectl)
-endif()

@@ -9,7 +9,7 @@
 #include "gui/topology/topologylayout.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
-#include "tests/lab/openlab.h"
+#include "tests/corelab/openlab.h"
 
 #include <QAction>
 #include <QLineEdit>

@@ -7,8 +7,8 @@
 #include "gui/settings/prompts.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/welcomepage.h"
+#include "tests/corelab/openlab.h"
 #include "tests/fake/sshserver.h"
-#include "tests/lab/openlab.h"
 #include "tests/testmain.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 #include "gui/configuration/confchanges.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/configuration/confrecipes.h"
-#include "tests/lab/guestping.h"
+#include "tests/corelab/guestping.h"
 #include "tests/testmain.h"
 #include "tests/windowlab/actingwindow.h"
 

@@ -7,7 +7,7 @@
 #include "gui/configuration/confpanel.h"
 #include "gui/configuration/confrecipes.h"
 #include "gui/window/mainwindow.h"
-#include "tests/lab/quorumdisk.h"
+#include "tests/corelab/quorumdisk.h"
 #include "tests/testmain.h"
 
 #include <QFile>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/training/exercise.h"
 #include "gui/training/exercisetable.h"
-#include "tests/lab/openlab.h"
+#include "tests/corelab/openlab.h"
 #include "tests/testmain.h"
 
 #include <QJsonArray>

@@ -11,7 +11,7 @@
 #include "gui/base/storesource.h"
 #include "gui/replication/splitbraindialog.h"
 #include "gui/window/mainwindow.h"
-#include "tests/lab/openlab.h"
+#include "tests/corelab/openlab.h"
 #include "tests/testmain.h"
 
 #include <QAction>

@@ -6,7 +6,7 @@
 #include "gui/replication/curvepanel.h"
 #include "gui/replication/replicationpanel.h"
 #include "gui/window/mainwindow.h"
-#include "tests/lab/openlab.h"
+#include "tests/corelab/openlab.h"
 #include "tests/testmain.h"
 
 #include <QDir>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/app/application.h"
 #include "gui/base/clusterview.h"
-#include "tests/lab/openlab.h"
+#include "tests/corelab/openlab.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/windowlab/walkhands.h"

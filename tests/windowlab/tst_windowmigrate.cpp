@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/lab/guestping.h"
+#include "tests/corelab/guestping.h"
 #include "tests/testmain.h"
 #include "tests/windowlab/actingwindow.h"
 

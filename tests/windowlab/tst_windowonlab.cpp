@@ -3,7 +3,7 @@
 #include "gui/base/storesource.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
-#include "tests/lab/openlab.h"
+#include "tests/corelab/openlab.h"
 #include "tests/testmain.h"
 
 #include <algorithm>

@@ -1,0 +1,7 @@
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+if(WIN32) # the training cluster is POSIX only
+    return()
+endif()
+binome_test_folder(corelab LIBS binome_core LABELS corelab live TIMEOUT 1800)
+add_dependencies(corelab_tests binome-lab binomectl)
