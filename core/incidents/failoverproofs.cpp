@@ -5,6 +5,7 @@
 #include "core/incidents/membershipconditions.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
 #include "core/plan/verbs.h"
 
 #include <QCryptographicHash>
@@ -162,6 +163,12 @@ QJsonObject failoverSettingsOf(const ClusterSnapshot &snapshot)
     return digests;
 }
 
+bool isCoveredByDrill(const Failure &failure, const ClusterSnapshot &snapshot)
+{
+    return failure.kind != FailureKind::Network
+        || !hasRedundantLink(machineOf(snapshot, failure.node));
+}
+
 std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
                                          const QList<IncidentRecord> &incidents,
                                          const ClusterSnapshot &snapshot)
@@ -173,7 +180,7 @@ std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
         = firstOf(incidents, [&requestedFailure](const IncidentRecord &candidate) {
               return failureTestedBy(candidate) == requestedFailure;
           });
-    if (failures.size() != 1 || !incident)
+    if (failures.size() != 1 || !incident || !isCoveredByDrill(requestedFailure, snapshot))
         return std::nullopt;
     return FailoverProof{.at = incident->from,
                          .isDrill = !incident->drill.isEmpty(),

@@ -25,6 +25,8 @@ struct FailoverProof {
 // A digest for each known group of settings that decides a failover.
 QJsonObject failoverSettingsOf(const ClusterSnapshot &snapshot);
 
+// False for a network loss that another link would bridge, because the drill blocks that link too.
+bool isCoveredByDrill(const Failure &failure, const ClusterSnapshot &snapshot);
 // `incidents` must be sorted newest first.
 std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
                                          const QList<IncidentRecord> &incidents,

@@ -87,7 +87,7 @@ std::optional<Fact> FailoverControl::lastDrill(const QList<Core::Failure> &failu
 {
     const std::optional<Core::Verb> verb = Core::drillOf(failures);
     const auto last = verb ? Core::lastDrill(m_auditLog.entries(), m_name, *verb) : std::nullopt;
-    if (!last)
+    if (!last || !Core::isCoveredByDrill(failures.first(), *m_view.snapshot))
         return std::nullopt;
     return Fact{
         .value

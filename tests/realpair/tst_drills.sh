@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # tst_drills.sh BIN_FOLDER: runs drills on a reference cluster. A seed in $BINOME_DRILLS chooses the timeouts, the
-# fence delay and the failure. The outage is measured here, until the last start has completed.
+# fence delay, the links and the failure. The outage is measured here, until the last start has completed.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 if [ "${2:-}" != inside ]; then
@@ -22,7 +22,7 @@ token=$((5000 + seed % 3 * 4000)) delay=$((seed * 7 % 31)) failure=power
 customize_machine()
 {
     local edit="s/token: 5000/token: $token/"
-    [ "$failure" = power ] || edit+='; /ring1_addr/d; s/linknumber: 1/linknumber: 0/'
+    [ $((seed % 4)) != 0 ] || edit+='; /ring1_addr/d; s/linknumber: 1/linknumber: 0/'
     install /dev/stdin "$world/$1/root/etc/before-services" <<END
 #!/bin/sh
 mount -t sysfs -o ro sys /sys

@@ -62,6 +62,23 @@ tl::unexpected<Error> networkCutError(const NetworkCut &cut, const CommandOutput
         Message::tr("%1 could not be prepared for the network outage. Nothing was changed", names),
         errorText);
 }
+
+QStringList otherLinkAddresses(const Machine &machine)
+{
+    QStringList addresses;
+    const CorosyncLinks links = machine.corosyncLinks.value.value_or(CorosyncLinks());
+    for (const CorosyncLink &link : links.peers.value(0).links.mid(1))
+        addresses << link.to;
+    return addresses;
+}
+
+QString blockedLinksPreview(const NetworkCut &cut)
+{
+    QString lines;
+    for (const QString &address : cut.otherLinks)
+        lines += QStringLiteral("ip rule add to %1 ipproto udp blackhole\n").arg(address);
+    return lines;
+}
 } // namespace
 
 Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &snapshot)
@@ -72,12 +89,13 @@ Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &s
     const QuorumState *quorum = freshFact(machine, machine.quorum);
     const QuorumState *others = freshFact(peer, peer.quorum);
     const IscsiSessions *disks = freshFact(machine, machine.iscsiSessions);
-    NetworkCut cut{node, {}, {}};
+    NetworkCut cut{.node = node, .otherLinks = otherLinkAddresses(machine)};
     for (const NetInterface &candidate : interfaces ? *interfaces : NetInterfaces()) {
         if (quorum && candidate.addresses.contains(clusterAddresses(machine).value(0)))
             cut.interface = candidate.name;
     }
-    if (cut.interface.isEmpty() || !quorum || !others || clusterAddresses(peer).isEmpty())
+    if (cut.interface.isEmpty() || !quorum || !others || clusterAddresses(peer).isEmpty()
+        || cut.otherLinks.contains(QString()))
         return refused(
             Message::tr("The cluster network interface of %1 is unknown", {node.text()}));
     cut.over << clusterAddresses(peer).constFirst();
@@ -92,6 +110,22 @@ Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &s
     for (const IscsiSession &disk : disks ? *disks : IscsiSessions())
         cut.over << disk.portal.left(disk.portal.lastIndexOf(u':')).remove(u'[').remove(u']');
     return cut;
+}
+
+QString networkCutPreview(const NetworkCut &cut)
+{
+    return blockedLinksPreview(cut) + QStringLiteral("ip link set %1 down").arg(cut.interface);
+}
+
+ClusterSnapshot withOnlyFirstLink(ClusterSnapshot snapshot)
+{
+    for (Machine &machine : snapshot.machines) {
+        if (!machine.corosyncLinks.value)
+            continue;
+        for (CorosyncPeer &peer : machine.corosyncLinks.value->peers)
+            peer.links = peer.links.mid(0, 1);
+    }
+    return snapshot;
 }
 
 Expected<NetworkTimer> startNetworkRestoreTimer(Shell &shell, const NetworkCut &cut)
@@ -120,6 +154,20 @@ Expected<void> checkTimerRunning(Shell &shell, const NodeName &node, const Netwo
         return tl::unexpected(output.error());
     return output->exitCode == 0 ? Expected<void>()
                                  : networkCutError({node, {}, {}}, {noTimer, {}, output->err});
+}
+
+Expected<void> blockOtherLinks(Shell &shell, const NetworkCut &cut, const NetworkTimer &timer)
+{
+    if (cut.otherLinks.isEmpty())
+        return {};
+    const Expected<CommandOutput> output
+        = shell.run(cut.node,
+                    labeledScriptCommand(nodeScript(QStringLiteral("drill-links.sh")),
+                                         QStringList{timer.process} + cut.otherLinks,
+                                         blockedLinksPreview(cut).trimmed()));
+    if (!output)
+        return tl::unexpected(output.error());
+    return output->exitCode == 0 ? Expected<void>() : networkCutError(cut, *output);
 }
 
 Expected<void> takePortsDown(Shell &shell, const NodeName &node, const NetworkTimer &timer)

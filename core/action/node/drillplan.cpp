@@ -55,7 +55,7 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
               Message::tr("The cluster may not survive this test: %1",
                           {MessageList{sentenceOf(*cause)}}),
               "rule 20", cause->evidence);
-    // A fence delay may favour the disconnected node, and a second link keeps it in the cluster.
+    // A fence delay may favour the disconnected node.
     const Consequence *fence
         = firstWith(drillPrediction.timeline, &Consequence::turn, Turn::Fenced);
     if (verb.kind == VerbKind::DrillNetworkLoss && !plan.blocked()
@@ -118,6 +118,12 @@ void reportNetworkDisconnection(ActionPlan &plan, const Expected<NetworkCut> &cu
          Message::tr("%1 will bring interface %2 down and restore it automatically after %3, even "
                      "if the node is unreachable. A reboot also restores the interface",
                      {cut->node.text(), cut->interface, std::chrono::milliseconds(cut->lasts)}));
+    if (!cut->otherLinks.isEmpty())
+        warn(plan, "drill.links",
+             Message::tr(
+                 "Corosync's other links will be blocked too, so that %1 is fenced. This does not "
+                 "test the loss of %2 alone, after which the node stays in the cluster",
+                 {cut->node.text(), cut->interface}));
 }
 } // namespace
 

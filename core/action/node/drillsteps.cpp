@@ -126,6 +126,8 @@ Expected<void> triggerFailure(Shell &shell, Test &test, const Condition &isSafe)
     Expected<void> safe = awaitConditionWithin(shell, isSafe, lastCheckTimeout);
     if (safe && !test.method.reset)
         safe = checkBmcsReportOn(shell, test);
+    if (safe)
+        safe = blockOtherLinks(shell, test.network, test.timer);
     test.isCalledOff = !safe;
     if (!safe)
         return safe;
@@ -146,7 +148,7 @@ Step triggerFailureStep(const TestPtr &test)
     if (test->isNetworkLoss()) {
         step.info.title
             = Message::tr("Repeat the pre-checks and disconnect the network of %1", node);
-        step.info.preview = QStringLiteral("ip link set %1 down").arg(test->network.interface);
+        step.info.preview = networkCutPreview(test->network);
     } else if (test->method.reset) {
         step.info.title
             = Message::tr("Repeat the pre-checks and reset %1 without a shutdown", node);
@@ -355,9 +357,11 @@ Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot)
     if (drill.kind == VerbKind::DrillQuorumLoss)
         return FailureModel(snapshot, replicationOf(snapshot))
             .predict({{FailureKind::QuorumDisk, {}}});
-    const FailureKind kind
-        = drill.kind == VerbKind::DrillNetworkLoss ? FailureKind::Network : FailureKind::PowerLoss;
-    return FailureModel(snapshot, replicationOf(snapshot)).predict({{kind, drill.node}});
+    if (drill.kind == VerbKind::DrillNetworkLoss)
+        return FailureModel(withOnlyFirstLink(snapshot), replicationOf(snapshot))
+            .predict({{FailureKind::Network, drill.node}});
+    return FailureModel(snapshot, replicationOf(snapshot))
+        .predict({{FailureKind::PowerLoss, drill.node}});
 }
 
 void addDrillSteps(ActionPlan &plan, const DrillRequest &request, const ClusterSnapshot &snapshot)

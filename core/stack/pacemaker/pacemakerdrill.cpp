@@ -21,7 +21,7 @@ Expected<void> rejoinAfterDrill(Shell &shell, const NodeName &node)
 {
     const Condition hasBooted = conditionFrom(
         [&node](const ClusterSnapshot &now) { return isMachineReachable(machineOf(now, node)); },
-        Message::tr("%1 did not respond after the reset. Check its console.", {node.text()}));
+        Message::tr("%1 has not booted yet", {node.text()}));
     if (Expected<void> booted = awaitCondition(shell, hasBooted); !booted)
         return booted;
     return rejoinAfterBoot(shell, node, inServiceCondition(node));
