@@ -24,7 +24,7 @@ struct GuestText {
 // Matches a line of clustat -x, of crm_mon's XML, or the first column of qm list.
 bool mentionsGuest(const QString &line, const Core::GuestView &guest)
 {
-    return (guest.service && line.contains(guest.service->name.text() + u'"'))
+    return (guest.service && line.contains(u'"' + guest.service->name.text() + u'"'))
         || line.contains(QStringLiteral("<resource id=\"%1\"").arg(guest.name.text()))
         || line.trimmed().startsWith(QStringLiteral("%1 ").arg(guest.id));
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/drbdmodel.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/drbdruns.h"
@@ -115,8 +116,10 @@ Cell guestsCell(const Core::ReplicationView &resource, const ClusterView &view)
     const Core::ResourceUse use
         = Core::resourceUseOf(*view.snapshot, resource.name, resource.minor);
     QStringList ids;
-    for (const int guest : use.guests)
-        ids << QString::number(guest);
+    for (const int id : use.guests) {
+        const Core::GuestView *guest = Core::firstWith(view.guests, &Core::GuestView::id, id);
+        ids << Core::shortGuestName(id, guest ? guest->name : Core::VmName());
+    }
     if (ids.isEmpty())
         return plainCell(use.guestsKnown ? DrbdModel::tr("None") : DrbdModel::tr("Unknown"));
     const QString all = ids.join(QStringLiteral(", "));

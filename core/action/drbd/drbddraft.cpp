@@ -95,4 +95,11 @@ std::optional<quint64> kibWrittenTo(const QList<DrbdResource> &volumes)
     }
     return all;
 }
+
+QString guestNamesOf(const QList<int> &ids, const ClusterSnapshot &snapshot)
+{
+    return listOf(ids, [&snapshot](int id) {
+        return shortGuestName(id, guestWithId(id, snapshot).value_or(GuestView()).name);
+    });
+}
 } // namespace Core

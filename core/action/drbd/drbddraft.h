@@ -41,4 +41,5 @@ struct DrbdDraft : PlanDraft {
 std::optional<Bytes> outOfSync(const QList<DrbdResource> &volumes);
 // KiB written to the disks of these volumes, or nullopt if it is not reported.
 std::optional<quint64> kibWrittenTo(const QList<DrbdResource> &volumes);
+QString guestNamesOf(const QList<int> &ids, const ClusterSnapshot &snapshot); // "100, 101" or "vm1"
 } // namespace Core

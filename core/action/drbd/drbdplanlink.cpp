@@ -112,7 +112,8 @@ void checkStaleRestart(DrbdDraft &draft)
     draft.warn("drbd.stale",
                Message::tr("Only one copy will stay up to date. If the node holding that copy "
                            "fails, %2 may restart guest %1 on the outdated copy without warning",
-                           {joinedIds(restarted), kindOf(draft.snapshot).words().haManager}),
+                           {guestNamesOf(restarted, draft.snapshot),
+                            kindOf(draft.snapshot).words().haManager}),
                "rule 13");
     reportHowToKeepGuestStopped(draft.plan, draft.snapshot);
 }

@@ -135,7 +135,7 @@ void checkRunningGuests(DrbdDraft &draft)
             "drbd.guests",
             Message::tr(
                 "Guest %1 is running on %2 and writes to this resource. Migrate or stop it first",
-                {joinedIds(*running), draft.node().text()}),
+                {guestNamesOf(*running, draft.snapshot), draft.node().text()}),
             "rule 17");
 }
 

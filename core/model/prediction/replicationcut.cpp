@@ -31,7 +31,7 @@ Writers resourceWritersOf(const QList<GuestView> &guests, const Takeover &takeov
     for (const GuestView &guest : guests) {
         const auto resources = takeover.resourcesOf(guest.id);
         if (!resources)
-            writers.unplaced << QString::number(guest.id);
+            writers.unplaced << shortGuestName(guest.id, guest.name);
         for (const ResourceName &resource : resources.value_or(QList<ResourceName>()))
             writers.nodes[resource].unite(QSet(guest.hosts.cbegin(), guest.hosts.cend()));
     }
