@@ -10,7 +10,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 source "${self%/*}/judge.sh"
 
 all_scenes=(setup second_guest migration maintenance update fence power_on power_drill network_drill quorum_drill
-    cable disk stop cold_start)
+    cable loose_cable disk stop cold_start)
 binomectl=$1/binomectl
 export BINOME_DATA=$state/desk LC_ALL=C.UTF-8
 
@@ -137,21 +137,46 @@ scene_power_on()
 }
 
 is_demoted() { [ "$(on "$1" drbdadm role "$2")" = Secondary/Unknown ]; }
+# The handler of the guest's node starts late, so that it would lose a fair race.
+handler=/usr/local/sbin/binome-crm-handler
+delay_handlers() { on_both "sed -i '1a [ ! -e /run/libvirt/qemu/\$DRBD_RESOURCE.pid ] || sleep 10 # late' $handler"; }
+restore_handlers() { on_both "sed -i '/# late\$/d' $handler"; }
 scene_cable()
 {
     local guest
     local -A home
     spread_guests
     for guest in $(guests); do home[$guest]=$(host_of "$guest"); done
+    delay_handlers
     log_event "the replication cable is pulled"
     unplug n2-cross
     for guest in "${!home[@]}"; do
         poll_interval=3 wait_for 300 is_demoted "$(peer_of "${home[$guest]}")" "$guest"
         writes "${home[$guest]}" "$guest"
     done
+    restore_handlers
     ctl status || [ $? = 1 ]
     log_event "the replication cable is plugged in"
     plug n2-cross between
+}
+
+# The cable returns during the demotions. DRBD does not resync to a node that is still Primary, and disconnects it.
+has_answered() { [[ $(on "$1" drbdadm cstate "$2") =~ ^(Connected|StandAlone)$ ]]; }
+is_disconnected() { [[ $(on n1 cat /proc/drbd) != *cs:Connected* ]]; }
+scene_loose_cable()
+{
+    local guest node
+    log_event "the replication cable is pulled"
+    unplug n2-cross
+    poll_interval=1 wait_for 60 is_disconnected
+    log_event "the replication cable is plugged in"
+    plug n2-cross between
+    on n1 crm_resource --wait
+    for guest in $(guests); do
+        node=$(peer_of "$(host_of "$guest")")
+        poll_interval=2 wait_for 120 has_answered "$node" "$guest"
+        [ "$(on "$node" drbdadm cstate "$guest")" = Connected ] || act drbd connect "$guest" "$node"
+    done
 }
 
 is_diskless() { [[ $(on "$1" cat /proc/drbd) != *ds:UpToDate/* ]]; }

@@ -7,6 +7,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/drbdfencing.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/designrisks.h"
@@ -87,6 +88,13 @@ Verdict failoverAfterDrbdVerb(PlannedCluster &cluster)
     const QList<Argument> resource{cluster.verb.resource.text()};
     if (QList{Disconnect, Detach, PauseSync}.contains(cluster.verb.kind))
         return {VerdictState::Warning, Message::tr("At risk until %1 is in sync again", resource)};
+    // Pacemaker's simulations still include the constraint.
+    for (const NodeName &node : nodesOf(cluster.snapshot)) {
+        if (isBannedByFenceHandler(cluster.verb.resource, node, cluster.snapshot))
+            return {VerdictState::Unknown,
+                    Message::tr("Possible once %1 is in sync and DRBD has removed its constraint",
+                                resource)};
+    }
     applyDrbdVerb(cluster.snapshot, cluster.verb);
     return withCondition(failoverVerdictOf(cluster.snapshot, cluster.guests),
                          Message::tr("once %1 is in sync", resource));

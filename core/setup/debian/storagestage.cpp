@@ -290,8 +290,9 @@ void planStorage(const StageRequest &request, ActionPlan &plan)
     plan.changes.failoverUnpredicted = true;
     if (guest.migratesLive)
         warn(plan, "setup.storage.primaries",
-             Message::tr("Both nodes will be Primary, which live migration requires. If the "
-                         "replication link fails, the guest may be restarted on the other node."));
+             Message::tr(
+                 "Both nodes will be Primary, which live migration requires. If the "
+                 "replication link fails, the guest will pause, then continue on one copy."));
     append(plan.steps, resourceSteps(state));
 }
 

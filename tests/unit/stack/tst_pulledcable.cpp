@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/endstate.h"
 #include "core/model/prediction/failuremodel.h"
 #include "tests/testmain.h"
 #include "tests/unit/cablepair.h"
@@ -174,6 +175,31 @@ private slots:
         QVERIFY(timelineLinesOf(cut, singlePrimary.snapshot()).contains(u"continue on one copy"));
         outputs.replace("crm-fence-peer", "stonith_admin-fence-peer");
         QVERIFY(timelineLinesOf(cut, outputs.snapshot()).contains(u"has fenced the other"));
+    }
+
+    void connectingIsNotPredictedToLeaveTheGuestWithoutFailover()
+    {
+        ActionPlan plan;
+        plan.verb = Verb{.kind = VerbKind::Connect, .node = n2, .resource = ResourceName(u"vm2"_s)};
+        const EndState end = predictEndState(plan, outputsWith(Cable::Pulled).snapshot());
+        QVERIFY(logText(end.failover.after.value().headline).startsWith(u"Possible once vm2"));
+    }
+
+    void theGuestsNodeWinsOnlyIfBothHandlersPreferIt()
+    {
+        const Failure cut{FailureKind::ReplicationLink, {}};
+        ClusterSnapshot snapshot
+            = outputsWith(Cable::Connected)
+                  .replace("/usr/lib/drbd/", "/sbin/binome-crm-handler /usr/lib/drbd/")
+                  .snapshot();
+        for (const NodeName &node : {n1, n2}) {
+            QVERIFY(timelineLinesOf(cut, snapshot).contains(u"demotes the loser"));
+            snapshot.machines[node].hostSettings.value = HostSettings();
+        }
+        QVERIFY(timelineLinesOf(cut, snapshot).contains(u"continue on one copy"));
+        snapshot.machines[n1].hostSettings.value->outdatedFenceHandlers
+            << u"/sbin/binome-crm-handler"_s;
+        QVERIFY(timelineLinesOf(cut, snapshot).contains(u"demotes the loser"));
     }
 };
 
