@@ -30,6 +30,7 @@ declare -A verbs_of_scene=(
     [move]='migrate clearBans'
     [stop]='disableService enableService'
     [unmanage]='freezeService thawService disarmHa armHa'
+    [failed_migration]=''
     [failed_start]=recoverService
     [configuration]='activateConfig restartDaemons'
     [abandoned_update]=abandonUpdate
@@ -146,6 +147,7 @@ scene_last_node()
     power_on n1
     start_units_by_hand n1
     wait_for_crm_mon 'Online: \[ n1 n2 \]'
+    wait_for "$patience" on n2 crm_resource --wait # resources without stickiness move back
     routine node quorum-restore n2
     has_votes n2 3
     on n2 sh -c 'crm_resource --cleanup && stonith_admin --cleanup --history n1' >/dev/null
@@ -191,6 +193,20 @@ scene_unmanage()
     routine node arm-ha n1
     fails shows 'management is DISABLED'
     all_are_home
+}
+
+scene_failed_migration()
+{
+    [ "$cluster" = built ] || return 0
+    local before
+    before=$(constraints)
+    touch "$world/n1/root/fault-vm1-migrate_to"
+    fails act migrate vm1
+    output_matches 'live migration of vm1 failed, so Pacemaker restarted it'
+    rm "$world/n1/root/fault-vm1-migrate_to"
+    act ha recover vm1
+    all_run
+    [ "$(constraints)" = "$before" ]
 }
 
 scene_failed_start()

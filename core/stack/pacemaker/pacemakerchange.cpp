@@ -127,7 +127,9 @@ ExpectedState simulatedState(const ChangeGoal &goal, const PacemakerTrial &trial
     return {.goal = goal,
             .before = placementsOf(trial.basis),
             .after = placementsOf(trial.change.after),
-            .interim = placementsOf(trial.change.initialPlacements())};
+            .interim = placementsOf(trial.change.initialPlacements()),
+            .migrated = trial.change.migrated,
+            .basis = trial.basis};
 }
 
 Step changeStep(const NodeName &on, const PacemakerCommand &command, const ExpectedState &expected)
@@ -139,16 +141,19 @@ Step changeStep(const NodeName &on, const PacemakerCommand &command, const Expec
                              .mayStopWatching = true,
                              .runsUnattended = true},
                             on, command.command);
+    const auto await = [expected](Shell &shell) {
+        Expected<void> settled = awaitEndState(shell, expected);
+        if (!settled || expected.migrated.isEmpty())
+            return settled;
+        return verifyLiveMigrations(expected, *shell.latestSnapshot());
+    };
     // The wait is part of execute(), so that an unexpected end state is reported as a failure.
     step.execute = [=, send = step.execute](Shell &shell) {
-        Expected<void> result
-            = send(shell).and_then([&] { return awaitEndState(shell, expected); });
+        Expected<void> result = send(shell).and_then([&] { return await(shell); });
         *reached = result.has_value();
         return result;
     };
-    step.verify = [=](Shell &shell) {
-        return *reached ? Expected<void>() : awaitEndState(shell, expected);
-    };
+    step.verify = [=](Shell &shell) { return *reached ? Expected<void>() : await(shell); };
     return step;
 }
 

@@ -81,6 +81,16 @@ Message withFailedActions(Message difference, const PacemakerStatus &status,
     }
     return difference;
 }
+
+// A failure that repeats an earlier one changes only its fail count.
+bool isNewFailure(const PacemakerFailure &failed, const PacemakerStatus &now,
+                  const PacemakerStatus &before)
+{
+    return !before.failures.contains(failed)
+        || std::ranges::any_of(now.failCounts, [&](const PacemakerFailCount &count) {
+               return count.resource == failed.resource && !before.failCounts.contains(count);
+           });
+}
 } // namespace
 
 Message endStateDifferenceText(const ExpectedState &expected, const ClusterSnapshot &snapshot)
@@ -143,5 +153,23 @@ Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected)
                 difference.isEmpty() ? Message::tr("A Pacemaker transition is still in progress")
                                      : difference);
     }
+}
+
+Expected<void> verifyLiveMigrations(const ExpectedState &expected, const ClusterSnapshot &snapshot)
+{
+    const PacemakerStatus *status = pacemakerStatusOn(pacemakerCommandNode(snapshot), snapshot);
+    if (!status)
+        return undeterminedError(Message::tr("No quorate node reports a Pacemaker status"));
+    for (const PacemakerFailure &failed : status->failures) {
+        if (expected.migrated.contains(failed.resource) && failed.task.startsWith(u"migrate_")
+            && isNewFailure(failed, *status, expected.basis))
+            return failure(
+                ErrorKind::CommandFailed,
+                Message::tr("The live migration of %1 failed, so Pacemaker restarted it. "
+                            "Check the journal of %2 before the next migration",
+                            {failed.resource, failed.node.text()}),
+                failed.reason);
+    }
+    return {};
 }
 } // namespace Core

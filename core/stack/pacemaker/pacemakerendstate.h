@@ -16,6 +16,8 @@ struct ExpectedState {
     Placements before = {};
     Placements after = {}; // empty if not simulated, in which case only the goal is checked
     Placements interim = {}; // also accepted; see PacemakerSimulation::interim
+    QStringList migrated = {}; // the resources that must move without a restart
+    PacemakerStatus basis = {}; // its failures are not caused by this action
 };
 
 // Returns an empty message if the cluster is in the expected state.
@@ -23,4 +25,6 @@ Message endStateDifferenceText(const ExpectedState &expected, const ClusterSnaps
 // Waits until Pacemaker is idle. Fails with the difference and the new failed actions if the
 // cluster has then settled in another state.
 Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected);
+// Pacemaker recovers from a failed live migration by a restart, which ends in the same placement.
+Expected<void> verifyLiveMigrations(const ExpectedState &expected, const ClusterSnapshot &snapshot);
 } // namespace Core
