@@ -149,6 +149,8 @@ QJsonObject incidentOutageJson(const IncidentOutage &outage)
         {u"replicaAt"_s, isoTime(outage.replicaAt)},
         {u"predictedMs"_s,
          outage.predicted ? QJsonValue(qint64(outage.predicted->count())) : QJsonValue()}};
+    if (outage.predictedLeast)
+        json.insert(u"predictedLeastMs"_s, qint64(outage.predictedLeast->count()));
     if (outage.mayHaveBegunEarlier())
         json.insert(u"cutOffAt"_s, isoTime(outage.cutOffAt));
     return json;
@@ -165,6 +167,8 @@ IncidentOutage incidentOutageFrom(const QJsonObject &json)
                           .cutOffAt = isoTimeFrom(json["cutOffAt"_L1])};
     if (const QJsonValue predicted = json["predictedMs"_L1]; predicted.isDouble())
         outage.predicted = std::chrono::milliseconds(predicted.toInteger());
+    if (const QJsonValue least = json["predictedLeastMs"_L1]; least.isDouble())
+        outage.predictedLeast = std::chrono::milliseconds(least.toInteger());
     return outage;
 }
 

@@ -72,6 +72,8 @@ void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
     }
     if (!outage.predicted)
         outage.predicted = other.predicted;
+    if (!outage.predictedLeast && outage.predicted == other.predicted)
+        outage.predictedLeast = other.predictedLeast;
     if (!outage.replicaAt.isValid())
         outage.replicaAt = other.replicaAt;
 }

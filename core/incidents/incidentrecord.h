@@ -58,7 +58,8 @@ struct IncidentOutage {
     QDateTime until = {};
     TimeBasis fromBasis = TimeBasis::Measured;
     TimeBasis untilBasis = TimeBasis::Measured;
-    std::optional<std::chrono::milliseconds> predicted = {};
+    std::optional<std::chrono::milliseconds> predicted = {}; // at most
+    std::optional<std::chrono::milliseconds> predictedLeast = {}; // unset in records of 1.0
     // The time of the ZFS replica that the guest restarted on. Invalid if there is none or it is
     // unknown.
     QDateTime replicaAt = {};

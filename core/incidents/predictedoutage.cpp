@@ -13,11 +13,15 @@ const Prediction *predictionForLossOf(const QList<Prediction> &predictions, cons
     });
 }
 
-std::optional<std::chrono::milliseconds> predictedOutage(const Prediction &prediction, int guest)
+// The timeline counts until the guest responds. Its boot is not part of the measured outage, which
+// can therefore end as soon as the fencing has.
+std::optional<TimeRange> predictedOutage(const Prediction &prediction, int guest)
 {
+    const Consequence *fence = firstWith(prediction.timeline, &Consequence::turn, Turn::Fenced);
     for (const Consequence &line : prediction.timeline) {
         if (line.turn == Turn::Guests && line.guests.contains(guest) && line.after)
-            return line.after->most;
+            return TimeRange{fence && fence->after ? fence->after->least : line.after->least,
+                             line.after->most};
     }
     return std::nullopt;
 }

@@ -7,6 +7,6 @@
 namespace Core
 {
 const Prediction *predictionForLossOf(const QList<Prediction> &predictions, const NodeName &node);
-// The longest time for which the guest was predicted to be down.
-std::optional<std::chrono::milliseconds> predictedOutage(const Prediction &prediction, int guest);
+// The predicted length of the outage as an incident measures it: until the guest's start.
+std::optional<TimeRange> predictedOutage(const Prediction &prediction, int guest);
 } // namespace Core

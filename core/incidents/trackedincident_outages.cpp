@@ -54,8 +54,10 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
         : nullptr;
     const GuestFate *fate
         = prediction ? firstWith(prediction->guests, &GuestFate::id, outage.guest) : nullptr;
-    if (prediction)
-        added.predicted = predictedOutage(*prediction, outage.guest);
+    if (const auto range = prediction ? predictedOutage(*prediction, outage.guest) : std::nullopt) {
+        added.predicted = range->most;
+        added.predictedLeast = range->least;
+    }
     if (fate && fate->fate == Fate::RestartsOnOldData) {
         m_record.dataLoss = DataLoss::Some;
         m_record.dataLossDetail

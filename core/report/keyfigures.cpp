@@ -124,6 +124,16 @@ std::optional<std::chrono::milliseconds> overrunOf(const IncidentOutage &outage)
     return std::chrono::milliseconds(outage.from.msecsTo(outage.until)) - *outage.predicted;
 }
 
+Message predictedRangeText(const IncidentOutage &outage)
+{
+    if (!outage.predicted)
+        return {};
+    const MessageList most{exactDuration(*outage.predicted)};
+    if (!outage.predictedLeast)
+        return Message::tr("at most %1", {most});
+    return Message::tr("%1 to %2", {MessageList{exactDuration(*outage.predictedLeast)}, most});
+}
+
 Message failoverTimeText(const IncidentRecord &incident)
 {
     const auto worst = std::ranges::max_element(incident.outages, {}, overrunOf);
@@ -131,7 +141,7 @@ Message failoverTimeText(const IncidentRecord &incident)
         return Message::tr("Nothing to compare");
     return Message::tr("%1 (predicted: %2)",
                        {MessageList{outageDuration(*worst, incident, worst->until)},
-                        MessageList{exactDuration(*worst->predicted)}});
+                        MessageList{predictedRangeText(*worst)}});
 }
 
 QList<TimelineEntry> chronologyOf(const IncidentRecord &incident)

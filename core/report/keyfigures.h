@@ -30,7 +30,9 @@ Message longestOutageText(const IncidentRecord &incident,
 // How much longer than predicted an outage was; negative if it was shorter. Requires a prediction
 // and a known end.
 std::optional<std::chrono::milliseconds> overrunOf(const IncidentOutage &outage);
-// The outage with the largest overrun: "74 s (predicted: 80 s)".
+// "50 s to 80 s", or "at most 80 s". Empty without a prediction.
+Message predictedRangeText(const IncidentOutage &outage);
+// The outage with the largest overrun: "74 s (predicted: 50 s to 80 s)".
 Message failoverTimeText(const IncidentRecord &incident);
 
 // The timeline together with the evidence for the cause, oldest first.

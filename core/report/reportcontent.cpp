@@ -252,6 +252,8 @@ private:
         const auto overrun = overrunOf(outage);
         if (!overrun)
             return {u"—"_s};
+        if (outage.predictedLeast && *outage.predicted + *overrun < *outage.predictedLeast)
+            return {rendered(Message::tr("shorter than predicted"))};
         if (overrun->count() <= 0)
             return {.text = rendered(Message::tr("within the prediction")), .tone = Tone::Ok};
         return {.text = rendered(Message::tr("%1 longer", {MessageList{exactDuration(*overrun)}})),
@@ -269,7 +271,7 @@ private:
             if (!outage.predicted)
                 continue;
             table.rows << QList<Cell>{{guestTitle(m_incident, outage.guest)},
-                                      {rendered(exactDuration(*outage.predicted))},
+                                      {rendered(predictedRangeText(outage))},
                                       {rendered(outageDuration(outage, m_incident, m_now))},
                                       differenceCell(outage)};
         }

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/incidents/predictedoutage.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/model/prediction/nextfailure.h"
 #include "scenario/catalog.h"
@@ -23,6 +24,7 @@ private slots:
     void cleanupTestCase();
     void outcomeMatchesPrediction_data();
     void outcomeMatchesPrediction();
+    void anIncidentsRangeContainsTheTimeToTheStart();
 
 private:
     int m_guests = 0;
@@ -167,6 +169,26 @@ void TstPrediction::outcomeMatchesPrediction()
                          .arg(double(ping.longest.count()) / 1000);
     }
     QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+}
+
+void TstPrediction::anIncidentsRangeContainsTheTimeToTheStart()
+{
+    for (const char *token : {"22000", "30000", "54000", "90000"}) {
+        Lab::VirtualStage stage(1);
+        QVERIFY(!stage.apply({"set", "token", token}));
+        const std::vector<std::string> event{"power-cut", "node2"};
+        const ClusterSnapshot snapshot = Predicting::snapshotOfLab(stage);
+        const QList<ReplicationView> copies = replicationOf(snapshot);
+        const TimeRange range
+            = predictedOutage(FailureModel(snapshot, copies).predict(failuresOf(event)), 102)
+                  .value();
+        QVERIFY(!stage.apply(event));
+        const Lab::Time began = stage.now();
+        stage.pass(began + aftermath,
+                   [&] { return Lab::holds(stage.facts(), "102 running node1"); });
+        QCOMPARE_GE((stage.now() - began).count(), range.least.count());
+        QCOMPARE_LE((stage.now() - began).count(), range.most.count());
+    }
 }
 
 void TstPrediction::cleanupTestCase()

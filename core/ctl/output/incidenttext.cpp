@@ -8,6 +8,7 @@
 #include "core/incidents/incidentjson.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/replicarestarts.h"
+#include "core/report/keyfigures.h"
 
 #include <QJsonArray>
 
@@ -94,7 +95,7 @@ QString incidentOutagesText(const IncidentRecord &record)
                             incidentTime(outage.from, outage.fromBasis),
                             ended ? incidentTime(outage.until, outage.untilBasis) : noEnd,
                             ended ? endedOutageDuration(outage) : u"-"_s,
-                            outage.predicted ? durationText(*outage.predicted) : u"-"_s};
+                            outage.predicted ? rendered(predictedRangeText(outage)) : u"-"_s};
     }
     return textTable(rows, u"  "_s);
 }

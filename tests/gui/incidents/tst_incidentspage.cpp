@@ -153,7 +153,7 @@ private slots:
         desk.addMonth();
         QCOMPARE(desk.part<QListWidget>().count(), 3);
         for (const QString &text : {u"Node node2 lost"_s, u"103 testing: about 8 min 10 s"_s,
-                                    u"74 s (predicted: 80 s)"_s, u"while you were away"_s})
+                                    u"74 s (predicted: 50 s to 80 s)"_s, u"while you were away"_s})
             QVERIFY2(desk.shownText().contains(text), qPrintable(text));
         const QList<IncidentLanes::Bar> bars = desk.part<IncidentLanes>().bars();
         QCOMPARE(bars.size(), 3);

@@ -36,7 +36,8 @@ inline Core::IncidentRecord nodeFailure(const char *id, qint64 from, qint64 unti
             .outages = {{.guest = QStringLiteral("100"),
                          .from = at(from),
                          .until = end,
-                         .predicted = std::chrono::seconds(75)}},
+                         .predicted = std::chrono::seconds(75),
+                         .predictedLeast = std::chrono::seconds(45)}},
             .timeline = {lost}};
 }
 } // namespace IncidentSample

@@ -205,7 +205,9 @@ private slots:
         IncidentRecord incident = IncidentSample::nodeFailure(night);
         QVERIFY(!markdownOf(incident).contains(u"longer than predicted"));
         incident.outages[0].predicted = 44s;
-        QVERIFY(markdownOf(incident).contains(u"| 102 files | 44 s | 74 s | 30 s longer |"));
+        incident.outages[0].predictedLeast.reset(); // as 1.0 stored it
+        QVERIFY(
+            markdownOf(incident).contains(u"| 102 files | at most 44 s | 74 s | 30 s longer |"));
         QVERIFY(markdownOf(incident).contains(u"longer than predicted for 102 files"));
     }
 
