@@ -44,7 +44,8 @@ act()
 
 # These wait until the whole output matches an extended regular expression, in which "." also matches a line end. Polls
 # are infrequent, because each one slows the cluster down.
-wait_for_status() { poll_interval=2 wait_for "$patience" like "$1" ctl status; }
+wait_for_status() { poll_interval=2 wait_for "$patience" like "$1" unwrapped_status; }
+unwrapped_status() { ctl status --verbose | tr -s '\n ' ' '; }
 wait_for_crm_mon() { poll_interval=1 wait_for "$patience" like "$1" on n2 crm_mon -1r; }
 like() { [[ $("${@:2}") =~ $1 ]]; }
 
@@ -54,7 +55,7 @@ report_failure()
     local frame=0
     set +eE
     printf '%s\n' "FAIL!  : $(sed -n "${BASH_LINENO[-2]}p" "$0")" "--- the last action" "$(cat "$world/last-output" 2>&1)" \
-        "--- binomectl status" "$(ctl status)" "--- crm_mon" "$(on n2 crm_mon -1r 2>&1)" \
+        "--- binomectl status" "$(ctl status --verbose)" "--- crm_mon" "$(on n2 crm_mon -1r 2>&1)" \
         "--- consoles" "$(tail -n 5 "$world"/*/console 2>&1)" "--- call stack"
     while caller $((frame++)); do :; done
     [ ! -e "$world/truth/events" ] || { say "--- the agents' events" && grep -v wrote "$world/truth/events" | tail -n 40; }

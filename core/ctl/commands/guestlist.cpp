@@ -5,6 +5,7 @@
 #include "core/base/terminal.h"
 #include "core/ctl/commandline.h"
 #include "core/ctl/console.h"
+#include "core/ctl/output/guesttext.h"
 #include "core/ctl/output/parsejson.h"
 #include "core/ctl/output/texttable.h"
 #include "core/ctl/pollonce.h"
@@ -20,40 +21,6 @@ namespace
 {
 constexpr std::array operationWords{"start", "stop", "migration", "recovery"};
 static_assert(operationWords.size() == size_t(FailedOperation::Recovery) + 1);
-
-Message guestStateText(const GuestView &guest)
-{
-    if (guest.isTemplate)
-        return Message::tr("template");
-    switch (guest.state) {
-    case GuestState::Running:
-        return Message::tr("running");
-    case GuestState::Stopped:
-        return Message::tr("stopped");
-    case GuestState::Paused:
-        return Message::tr("paused");
-    case GuestState::IoError:
-        return Message::tr("I/O error");
-    case GuestState::Unknown:
-        break;
-    }
-    return Message::tr("unknown");
-}
-
-QString guestHaText(const GuestView &guest)
-{
-    if (guest.service)
-        return word(*guest.service);
-    return guest.highlyAvailable ? rendered(Message::tr("unknown")) : u"-"_s;
-}
-
-QString guestNodesText(const GuestView &guest)
-{
-    QStringList nodes;
-    for (const NodeName &host : guest.hosts)
-        nodes << host.text();
-    return nodes.isEmpty() ? guest.home.text() : nodes.join(u',');
-}
 } // namespace
 
 GuestList::GuestList(const ClusterSnapshot &snapshot, const QDateTime &now)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/status.h"
 
+#include "core/action/safety/verbcommand.h"
 #include "core/base/terminal.h"
 #include "core/ctl/commandline.h"
 #include "core/ctl/commands/problems.h"
@@ -23,6 +24,9 @@ using namespace Core;
 
 constexpr Option watchOption{
     "--watch", "", QT_TRANSLATE_NOOP("Core", "Keep running, and print one JSON line per change.")};
+constexpr Option verboseStatusOption{
+    "--verbose", "",
+    QT_TRANSLATE_NOOP("Core", "Also print all guests, the failure scenarios and the advice.")};
 
 bool isRefused(const Machine &machine)
 {
@@ -60,8 +64,11 @@ ExitCode exitCodeOf(const ClusterSnapshot &snapshot)
 class StatusObserver : public QObject
 {
 public:
-    StatusObserver(const ClusterProfile &profile, bool json, bool watch)
-        : m_json(json), m_watch(watch), m_cluster(profile, readOnlyWaitLimit, !watch)
+    StatusObserver(const ClusterProfile &profile, const CommandLine &line)
+        : m_name(line.operands().first()),
+          m_verbosity(line.has(verboseStatusOption) ? Verbosity::Verbose : Verbosity::Normal),
+          m_json(line.has(jsonOption)), m_watch(line.has(watchOption)),
+          m_cluster(profile, readOnlyWaitLimit, !m_watch)
     {
         connect(&m_cluster, &OneCluster::ready, this, &StatusObserver::begin);
         if (!m_watch)
@@ -96,17 +103,20 @@ private:
     {
         SnapshotStore &store = m_cluster.session().store();
         m_lastPrinted = healthOf(*store.current());
+        const Problems problems = loadClusterProblems(m_cluster.session());
+        const QDateTime now = QDateTime::currentDateTimeUtc();
         if (!m_json && !m_watch) {
-            printToStdout(statusText(store, QDateTime::currentDateTimeUtc()));
+            printToStdout(withClusterName(statusText(store, problems, now, m_verbosity), m_name));
             return;
         }
         const auto layout = m_watch ? JsonWriter::Layout::OneLine : JsonWriter::Layout::Indented;
-        const QByteArray text = statusDocument(store, loadClusterProblems(m_cluster.session()),
-                                               QDateTime::currentDateTimeUtc(), layout);
+        const QByteArray text = statusDocument(store, problems, now, layout);
         Core::writeToTerminal(stdout, text);
         std::fflush(stdout); // show each line immediately
     }
 
+    const QString m_name; // as typed
+    const Verbosity m_verbosity;
     const bool m_json;
     const bool m_watch;
     OneCluster m_cluster;
@@ -117,8 +127,6 @@ private:
 int runStatus(const CommandLine &line)
 {
     const QStringList &names = line.operands();
-    const bool json = line.has(jsonOption);
-    const bool watch = line.has(watchOption);
     if (names.size() > 1)
         return wrongUsage(Message::tr("expected one CLUSTER, got %1", {names[1]}), "status");
     if (names.value(0).isEmpty())
@@ -128,7 +136,7 @@ int runStatus(const CommandLine &line)
     const std::variant<ClusterProfile, int> profile = loadProfileOrExitCode(names[0], "status");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
-    StatusObserver observation(std::get<ClusterProfile>(profile), json, watch);
+    StatusObserver observation(std::get<ClusterProfile>(profile), line);
     return QCoreApplication::exec();
 }
 } // namespace
@@ -143,7 +151,7 @@ Subcommand statusSubcommand()
                        QT_TRANSLATE_NOOP("Core",
                                          "Show the verdicts, machines and guests. Exit status: 0 "
                                          "if healthy, 1 otherwise.")}},
-            .options = {jsonOption, watchOption, validateOption},
+            .options = {verboseStatusOption, jsonOption, watchOption, validateOption},
             .example = "status production --json"};
 }
 } // namespace Ctl

@@ -2,17 +2,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/output/statustext.h"
 
+#include "core/ctl/output/guesttext.h"
 #include "core/ctl/output/texttable.h"
 #include "core/model/health/health.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/nextfailure.h"
 
+#include <algorithm>
+
 namespace Ctl
 {
 namespace
 {
 using namespace Core;
+
+constexpr qsizetype statusWidth = 100;
+constexpr qsizetype listedGuests = 6;
 
 QString verdictText(VerdictState state)
 {
@@ -129,13 +135,81 @@ QString risksText(const Health &health)
         : u'\n' + rendered(Message::tr("Design risks:")) + u'\n' + textTable(rows);
 }
 
-QString urgentProblemText(const Health &health)
+bool isGuestInTrouble(const GuestView &guest)
 {
-    const std::optional<Problem> urgent = urgentProblem(health.problems);
-    if (!urgent)
-        return {};
-    const QString next = rendered(urgent->nextStep);
-    return rendered(urgent->summary) + u'\n' + (next.isEmpty() ? next : next + u'\n') + u'\n';
+    if (guest.state == GuestState::Running)
+        return runsTwice(guest);
+    return guest.state != GuestState::Stopped || shouldRun(guest);
+}
+
+QString statusGuestsText(QList<GuestView> guests, Verbosity verbosity)
+{
+    QString rest;
+    if (verbosity == Verbosity::Normal && guests.size() > listedGuests + 1) {
+        std::stable_partition(guests.begin(), guests.end(), isGuestInTrouble);
+        rest = rendered(Message::tr("and %1 more (see --verbose)",
+                                    {qint64(guests.size() - listedGuests)}))
+            + u'\n';
+        guests.resize(listedGuests);
+    }
+    QList<QStringList> rows;
+    for (const GuestView &guest : std::as_const(guests))
+        rows << QStringList{longGuestName(guest.id, guest.name), rendered(guestStateText(guest)),
+                            guestNodesText(guest),
+                            rendered(guest.highlyAvailable
+                                         ? Message::tr("HA: %1", {guestHaText(guest)})
+                                         : Message::tr("not under HA"))};
+    return rows.isEmpty() ? QString() : u'\n' + textTable(rows) + rest;
+}
+
+QString problemStateText(const Problem &problem)
+{
+    if (problem.acceptance)
+        return rendered(Message::tr("accepted"));
+    return problem.isAdvice() ? rendered(Message::tr("advice")) : verdictText(problem.state);
+}
+
+bool isListedInStatus(const Problem &problem, Verbosity verbosity)
+{
+    if (verbosity == Verbosity::Normal)
+        return !problem.isAdvice() && !problem.acceptance && problem.explainedBy.isEmpty();
+    // These have their own sections.
+    return !problem.isAdvice()
+        || (problem.kind != ProblemKind::DesignRisk && problem.kind != ProblemKind::Check);
+}
+
+QString statusProblemsText(const Problems &problems, Verbosity verbosity)
+{
+    const std::optional<Problem> urgent = urgentProblem(problems);
+    QList<QStringList> rows;
+    for (const Problem &problem : problems) {
+        if (problem != urgent && !isListedInStatus(problem, verbosity))
+            continue;
+        rows << QStringList{problemStateText(problem),
+                            rendered(problem.summary.isEmpty() ? problem.title : problem.summary)};
+        if (problem == urgent && !problem.nextStep.isEmpty())
+            rows << QStringList{{}, rendered(problem.nextStep)};
+    }
+    return rows.isEmpty() ? rendered(Message::tr("No open problems")) + u'\n'
+                          : wrappedTable(rows, statusWidth);
+}
+
+QString adviceCountText(const Problems &problems)
+{
+    qint64 advice = 0;
+    qint64 accepted = 0;
+    for (const Problem &problem : problems) {
+        if (problem.acceptance)
+            ++accepted;
+        else if (problem.isAdvice())
+            ++advice;
+    }
+    if (accepted > 0)
+        return rendered(Message::tr("Advice: %1; accepted problems: %2 (see --verbose)",
+                                    {advice, accepted}))
+            + u'\n';
+    return advice > 0 ? rendered(Message::tr("Advice: %1 (see --verbose)", {advice})) + u'\n'
+                      : QString();
 }
 
 QString findingText(const Finding &finding)
@@ -158,18 +232,25 @@ QString powerText(PowerState state)
                                    : rendered(Message::tr("power unknown"));
 }
 
-QString statusText(const SnapshotStore &store, const QDateTime &at)
+QString statusText(const SnapshotStore &store, const Problems &problems, const QDateTime &at,
+                   Verbosity verbosity)
 {
     const ClusterSnapshot &snapshot = *store.current();
     const Health health = healthWithContext({.age = store.ages(), .now = at}, snapshot);
     QList<QStringList> machines;
     for (const Machine &machine : snapshot.machines)
         machines << machineRow(machine, snapshot);
-    QString text = snapshot.clusterName + QStringLiteral("\n\n") + urgentProblemText(health)
-        + textTable({verdictRow(rendered(Message::tr("Service")), health.service),
-                     verdictRow(rendered(Message::tr("Data")), health.data),
-                     verdictRow(rendered(Message::tr("Failover")), health.nextFailure)})
-        + u'\n' + textTable(machines) + failuresText(health, snapshot) + risksText(health);
+    QString text = snapshot.clusterName + QStringLiteral("\n\n")
+        + wrappedTable({verdictRow(rendered(Message::tr("Service")), health.service),
+                        verdictRow(rendered(Message::tr("Data")), health.data),
+                        verdictRow(rendered(Message::tr("Failover")), health.nextFailure)},
+                       statusWidth)
+        + u'\n' + wrappedTable(machines, statusWidth)
+        + statusGuestsText(guestsOf(snapshot), verbosity) + u'\n'
+        + statusProblemsText(problems, verbosity);
+    if (verbosity == Verbosity::Normal)
+        return text + adviceCountText(problems);
+    text += failuresText(health, snapshot) + risksText(health);
     for (const Finding &finding : health.findings)
         text += (&finding == &health.findings.first() ? QStringLiteral("\n") : QString())
             + QStringLiteral("- ") + findingText(finding) + u'\n';

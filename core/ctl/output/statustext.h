@@ -3,11 +3,14 @@
 #pragma once
 
 #include "core/collect/snapshotstore.h"
+#include "core/ctl/output/verbosity.h"
+#include "core/model/health/problem.h"
 
 namespace Ctl
 {
-// The status as translated text: the current activity, the three verdicts with their reasons, one
-// line per machine, and the findings.
-QString statusText(const Core::SnapshotStore &store, const QDateTime &at);
+// The verdicts, the machines, the guests and the open problems. Verbose adds the other problems,
+// the failure scenarios, the design risks and the check results.
+QString statusText(const Core::SnapshotStore &store, const Core::Problems &problems,
+                   const QDateTime &at, Verbosity verbosity);
 QString powerText(Core::PowerState state); // "power on"
 } // namespace Ctl

@@ -19,6 +19,21 @@ QString alignedLine(const QStringList &cells, const QList<qsizetype> &widths)
         line.chop(1);
     return line + u'\n';
 }
+
+QStringList wrappedLines(QString text, qsizetype width)
+{
+    QStringList lines;
+    while (text.size() > width) {
+        const qsizetype command = text.indexOf(u"binomectl ");
+        const qsizetype space
+            = text.lastIndexOf(u' ', command < 0 ? width : std::min(width, command));
+        if (space <= 0)
+            break;
+        lines << text.left(space);
+        text = text.mid(space + 1);
+    }
+    return lines << text;
+}
 } // namespace
 
 QString textTable(const QList<QStringList> &rows, const QString &indent, qsizetype widestColumn)
@@ -33,6 +48,28 @@ QString textTable(const QList<QStringList> &rows, const QString &indent, qsizety
     for (const QStringList &row : rows)
         text += indent + alignedLine(row, widths);
     return text;
+}
+
+QString wrappedTable(const QList<QStringList> &rows, qsizetype width)
+{
+    constexpr qsizetype narrowest = 24;
+    const qsizetype last = rows.value(0).size() - 1;
+    for (qsizetype column = 0; column < last; ++column) {
+        qsizetype widest = 0;
+        for (const QStringList &row : rows)
+            widest = std::max(widest, row.value(column).size());
+        width -= widest + 2;
+    }
+    QList<QStringList> wrapped;
+    for (QStringList row : rows) {
+        for (const QString &line :
+             wrappedLines(row.last().trimmed().replace(u'\n', u' '), std::max(width, narrowest))) {
+            row.last() = line;
+            wrapped << row;
+            row.fill({});
+        }
+    }
+    return textTable(wrapped);
 }
 
 QStringList renderedRow(const Core::MessageList &cells)

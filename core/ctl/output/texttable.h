@@ -14,5 +14,8 @@ namespace Ctl
 // row.
 QString textTable(const QList<QStringList> &rows, const QString &indent = {},
                   qsizetype widestColumn = std::numeric_limits<qsizetype>::max());
+// A textTable() whose last column continues on further lines to stay within `width`. A word is
+// never split, and neither is a binomectl command, so that it can be pasted.
+QString wrappedTable(const QList<QStringList> &rows, qsizetype width);
 QStringList renderedRow(const Core::MessageList &cells);
 } // namespace Ctl

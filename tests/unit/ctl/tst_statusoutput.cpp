@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/output/statusjson.h"
 #include "core/ctl/output/statustext.h"
+#include "core/ctl/output/texttable.h"
 #include "tests/fakecluster/fakeclock.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
@@ -22,6 +23,8 @@ private slots:
     void init();
     void disarmedHaShowsItsStartTime();
     void aLinkShowsItsLossCount();
+    void onlyOpenCausesAreListed();
+    void wrappingKeepsEveryWordAndCommand();
 
 private:
     QJsonObject document() const
@@ -61,8 +64,8 @@ void TstStatusOutput::disarmedHaShowsItsStartTime()
             sinceTimestamps << finding[u"since"_s].toString();
     }
     QCOMPARE(sinceTimestamps, QStringList{u"1970-01-01T01:23:20Z"_s});
-    QVERIFY(
-        Ctl::statusText(*m_store, PvePair::at()).contains(u"until it is armed again (since "_s));
+    QVERIFY(Ctl::statusText(*m_store, {}, PvePair::at(), Ctl::Verbosity::Verbose)
+                .contains(u"until it is armed again (since "_s));
 }
 
 void TstStatusOutput::aLinkShowsItsLossCount()
@@ -74,6 +77,36 @@ void TstStatusOutput::aLinkShowsItsLossCount()
                                {u"timesLost"_s, 3},
                                {u"latencyMs"_s, 0.412}};
     QCOMPARE(links, QJsonArray{expected});
+}
+
+void TstStatusOutput::onlyOpenCausesAreListed()
+{
+    const Problems problems{
+        {.title = message("the cause")},
+        {.title = message("its effect"), .explainedBy = u"cause"_s},
+        {.title = message("a known fault"), .acceptance = Acceptance()},
+        {.kind = ProblemKind::NoBackupJob, .state = VerdictState::Ok, .title = message("a hint")}};
+    const QString brief
+        = Ctl::statusText(*m_store, problems, PvePair::at(), Ctl::Verbosity::Normal);
+    QVERIFY2(brief.endsWith(
+                 u"\n\nwarning  the cause\nAdvice: 1; accepted problems: 1 (see --verbose)\n"),
+             qPrintable(brief));
+    const QString all = Ctl::statusText(*m_store, problems, PvePair::at(), Ctl::Verbosity::Verbose);
+    for (const Problem &problem : problems)
+        QVERIFY(all.contains(rendered(problem.title)));
+}
+
+void TstStatusOutput::wrappingKeepsEveryWordAndCommand()
+{
+    const QString command = u"binomectl node duo join pve1"_s;
+    for (int words = 0; words < 40; ++words) {
+        const QString sentence = u"word "_s.repeated(words) + command;
+        const QString text = Ctl::wrappedTable({{u"bad"_s, sentence}}, 50);
+        QCOMPARE(text.simplified(), u"bad "_s + sentence);
+        QVERIFY(text.contains(command));
+        for (const QString &line : text.split(u'\n'))
+            QVERIFY(line.size() <= 50);
+    }
 }
 
 BINOME_TEST(TstStatusOutput)
