@@ -16,10 +16,6 @@
         <translation>La bascule ne commence qu’après le fencing de %1 par le cluster. Si le fencing échoue, acquittez-le une fois %1 éteint</translation>
     </message>
     <message>
-        <source>Down until the node is fenced: %1</source>
-        <translation>À l’arrêt jusqu’au fencing du nœud&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>A cluster stop has not finished. “Start the whole cluster” starts the guests listed in %1. Delete that file to keep their current state</source>
         <translation>Un arrêt du cluster est inachevé. «&#xa0;Démarrer tout le cluster&#xa0;» démarre les VM listées dans %1. Supprimez ce fichier pour conserver leur état actuel</translation>
     </message>
@@ -2805,10 +2801,6 @@
         <translation>%1 en panne&#xa0;: %2</translation>
     </message>
     <message>
-        <source>Down until the cluster is started again: %1</source>
-        <translation>Arrêt jusqu’au redémarrage du cluster&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>No guest that runs is touched; HA guests that are down start again</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aucune VM en marche n’est touchée&#xa0;; les VM en HA arrêtées redémarrent</translation>
@@ -5286,28 +5278,8 @@
         </translation>
     </message>
     <message>
-        <source>Down until the node is back: %1</source>
-        <translation>Arrêt jusqu’au retour du nœud&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Down until the saved copy is restored or dropped: %1</source>
-        <translation>À l’arrêt tant que la copie de secours n’est pas restaurée ou abandonnée&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Restarted: %1</source>
-        <translation>Redémarrage&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Restarted on %2: %1</source>
-        <translation>Redémarrage sur %2&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>%1 (down for about %2 to %3)</source>
         <translation>%1 (coupure de %2 à %3 environ)</translation>
-    </message>
-    <message>
-        <source>Migrated live to %2, without an outage: %1</source>
-        <translation>Migration à chaud vers %2, sans coupure&#xa0;: %1</translation>
     </message>
     <message>
         <source>The HA manager may start or move the following: %1</source>
@@ -5333,10 +5305,6 @@
         <source>Pacemaker will recalculate the placement of %1 at the next cluster recheck. The plan shows the worst case.</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pacemaker recalculera le placement de %1 à la prochaine réévaluation du cluster. Le plan présente le cas le plus défavorable.</translation>
-    </message>
-    <message>
-        <source>Restarted, with an outage: %1</source>
-        <translation>Redémarrage, avec coupure&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 is still in standby or in maintenance mode</source>
@@ -10574,10 +10542,6 @@
         <translation>bridges non identifiés</translation>
     </message>
     <message>
-        <source>Stopped without failover: %1</source>
-        <translation>Arrêt sans bascule&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>fencing of %2 by %1 is not verified (fencing levels by node attribute are not checked)</source>
         <translation>le fencing de %2 par %1 n’est pas vérifié (les niveaux de fencing par attribut de nœud ne sont pas contrôlés)</translation>
     </message>
@@ -12048,6 +12012,7 @@
     </message>
     <message>
         <source>Both nodes will be Primary, which live migration requires. If the replication link fails, the guest may be restarted on the other node.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les deux nœuds seront Primary, ce qu’exige la migration à chaud. Si le lien de réplication tombe, la VM peut être redémarrée sur l’autre nœud.</translation>
     </message>
     <message>
@@ -19880,44 +19845,8 @@
         <translation>une fois %1 démarrée sur %2</translation>
     </message>
     <message>
-        <source>The power of %1 is cut.</source>
-        <translation>L’alimentation de %1 est coupée.</translation>
-    </message>
-    <message>
-        <source>%1 stops at once, without a shutdown.</source>
-        <translation>%1 s’arrête net, sans arrêt propre.</translation>
-    </message>
-    <message>
-        <source>%1 loses its network, and is then fenced.</source>
-        <translation>%1 perd son réseau, puis subit un fencing.</translation>
-    </message>
-    <message>
-        <source>%1 stops.</source>
-        <translation>%1 s’arrête.</translation>
-    </message>
-    <message>
-        <source>%1 leaves the cluster.</source>
-        <translation>%1 quitte le cluster.</translation>
-    </message>
-    <message>
-        <source>%1 stays out of the cluster.</source>
-        <translation>%1 reste hors du cluster.</translation>
-    </message>
-    <message>
-        <source>%1 leaves the cluster, then rejoins it.</source>
-        <translation>%1 quitte le cluster, puis le réintègre.</translation>
-    </message>
-    <message>
-        <source>%1 joins the cluster.</source>
-        <translation>%1 rejoint le cluster.</translation>
-    </message>
-    <message>
         <source>HA will no longer use %1.</source>
         <translation>%1 ne sera plus utilisé par la HA.</translation>
-    </message>
-    <message>
-        <source>HA can use %1 again.</source>
-        <translation>La HA peut de nouveau utiliser %1.</translation>
     </message>
     <message>
         <source>Check only service, data, failover, machines or other.</source>
@@ -20094,14 +20023,6 @@
     <message>
         <source>%1 has enough free memory: %2 for the %3 required</source>
         <translation>Mémoire libre suffisante sur %1&#xa0;: %2 disponibles, %3 nécessaires</translation>
-    </message>
-    <message>
-        <source>The copy of %1 on %2 is overwritten.</source>
-        <translation>La copie de %1 sur %2 est écrasée.</translation>
-    </message>
-    <message>
-        <source>The copy saved from %1 replaces the current data.</source>
-        <translation>La copie sauvegardée depuis %1 remplace les données actuelles.</translation>
     </message>
     <message>
         <source>The logs do not show that %1 left the cluster.</source>
@@ -20296,151 +20217,8 @@
         <translation>Possible dès que le serveur de quorum vote de nouveau</translation>
     </message>
     <message>
-        <source>The locator LED of %1 is turned on.</source>
-        <translation>Le voyant de localisation de %1 s’allume.</translation>
-    </message>
-    <message>
-        <source>%1 is powered on.</source>
-        <translation>%1 est mis sous tension.</translation>
-    </message>
-    <message>
-        <source>The cluster treats %1 as fenced.</source>
-        <translation>Le cluster considère le fencing de %1 comme effectué.</translation>
-    </message>
-    <message>
-        <source>%1 gets quorum on its own.</source>
-        <translation>%1 obtient le quorum à lui seul.</translation>
-    </message>
-    <message>
-        <source>The normal votes apply again on %1.</source>
-        <translation>Les votes normaux s’appliquent de nouveau sur %1.</translation>
-    </message>
-    <message>
-        <source>The daemons with a pending change restart on %1.</source>
-        <translation>Les démons dont une modification est en attente redémarrent sur %1.</translation>
-    </message>
-    <message>
-        <source>Fencing and failover are suspended.</source>
-        <translation>Le fencing et la bascule sont suspendus.</translation>
-    </message>
-    <message>
-        <source>Fencing and failover resume.</source>
-        <translation>Le fencing et la bascule reprennent.</translation>
-    </message>
-    <message>
-        <source>Both nodes download their package lists. Nothing is installed.</source>
-        <translation>Les deux nœuds téléchargent leurs listes de paquets. Rien n’est installé.</translation>
-    </message>
-    <message>
-        <source>The record of the unfinished update is removed.</source>
-        <translation>La trace de la mise à jour inachevée est supprimée.</translation>
-    </message>
-    <message>
-        <source>Both nodes lose the quorum server for a short time.</source>
-        <translation>Les deux nœuds perdent brièvement le serveur de quorum.</translation>
-    </message>
-    <message>
-        <source>The new configuration replaces the current one.</source>
-        <translation>La nouvelle configuration remplace l’actuelle.</translation>
-    </message>
-    <message>
-        <source>The replica of %3 is updated now.</source>
-        <translation>La réplique de %3 est mise à jour immédiatement.</translation>
-    </message>
-    <message>
-        <source>%3 stops at once, without a shutdown.</source>
-        <translation>%3 s’arrête immédiatement, sans arrêt propre.</translation>
-    </message>
-    <message>
-        <source>%3 restarts at once, without a shutdown.</source>
-        <translation>%3 redémarre immédiatement, sans arrêt propre.</translation>
-    </message>
-    <message>
-        <source>HA no longer recovers %3.</source>
-        <translation>La HA ne relance plus %3.</translation>
-    </message>
-    <message>
-        <source>HA manages %3 again.</source>
-        <translation>La HA gère de nouveau %3.</translation>
-    </message>
-    <message>
-        <source>The failure of %3 is cleared.</source>
-        <translation>L’échec de %3 est effacé.</translation>
-    </message>
-    <message>
-        <source>The move and ban constraints of %3 are removed.</source>
-        <translation>Les contraintes de déplacement et d’exclusion de %3 sont supprimées.</translation>
-    </message>
-    <message>
-        <source>HA takes control of %3.</source>
-        <translation>La HA prend en charge %3.</translation>
-    </message>
-    <message>
-        <source>Local disks are replicated first, then HA takes control of %3.</source>
-        <translation>Les disques locaux sont d’abord répliqués, puis la HA prend en charge %3.</translation>
-    </message>
-    <message>
-        <source>%1 reconnects %2 to its peer.</source>
-        <translation>%1 reconnecte %2 à l’autre nœud.</translation>
-    </message>
-    <message>
-        <source>The replication of %2 stops.</source>
-        <translation>La réplication de %2 s’arrête.</translation>
-    </message>
-    <message>
-        <source>The resync of %2 is paused.</source>
-        <translation>La resynchronisation de %2 est suspendue.</translation>
-    </message>
-    <message>
-        <source>The resync of %2 resumes.</source>
-        <translation>La resynchronisation de %2 reprend.</translation>
-    </message>
-    <message>
-        <source>The two copies of %2 are compared.</source>
-        <translation>Les deux copies de %2 sont comparées.</translation>
-    </message>
-    <message>
-        <source>%2 becomes Primary on %1.</source>
-        <translation>%2 passe en Primary sur %1.</translation>
-    </message>
-    <message>
-        <source>%2 becomes Secondary on %1.</source>
-        <translation>%2 passe en Secondary sur %1.</translation>
-    </message>
-    <message>
-        <source>%1 uses its own disk for %2 again.</source>
-        <translation>%1 utilise de nouveau son propre disque pour %2.</translation>
-    </message>
-    <message>
-        <source>%1 stops using its own disk for %2.</source>
-        <translation>%1 cesse d’utiliser son propre disque pour %2.</translation>
-    </message>
-    <message>
-        <source>%1 applies the configuration files of %2.</source>
-        <translation>%1 applique les fichiers de configuration de %2.</translation>
-    </message>
-    <message>
-        <source>The copy of %2 on %1 is discarded and resynced.</source>
-        <translation>La copie de %2 sur %1 est abandonnée, puis resynchronisée.</translation>
-    </message>
-    <message>
-        <source>The resync rate of %2 changes.</source>
-        <translation>Le débit de resynchronisation de %2 change.</translation>
-    </message>
-    <message>
-        <source>The repair brings the two copies of %2 back in sync.</source>
-        <translation>La réparation resynchronise les deux copies de %2.</translation>
-    </message>
-    <message>
-        <source>The saved copy is deleted.</source>
-        <translation>La copie sauvegardée est supprimée.</translation>
-    </message>
-    <message>
-        <source>The loss is acknowledged. No data changes.</source>
-        <translation>La perte est acquittée. Aucune donnée n’est modifiée.</translation>
-    </message>
-    <message>
         <source>Failover afterwards: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Bascule après l’action&#xa0;: %1</translation>
     </message>
     <message>
@@ -20920,6 +20698,306 @@
     <message>
         <source>The DRBD handler on %1 does not prefer the node that runs the guest. If the replication link fails, that node may be fenced.</source>
         <translation>Le script DRBD de %1 ne favorise pas le nœud qui exécute la VM. Si le lien de réplication est coupé, ce nœud risque de subir un fencing.</translation>
+    </message>
+    <message>
+        <source>Corosync&apos;s other links will be blocked too, so that %1 is fenced. This does not test the loss of %2 alone, after which the node stays in the cluster</source>
+        <translation>Les autres liens de corosync seront aussi bloqués, afin que %1 subisse un fencing. Ce test ne couvre pas la seule perte de %2, après laquelle le nœud reste dans le cluster</translation>
+    </message>
+    <message>
+        <source>Possible once %1 is in sync and DRBD has removed its constraint</source>
+        <translation>Possible une fois que %1 sera synchronisé et que DRBD aura retiré sa contrainte</translation>
+    </message>
+    <message>
+        <source>The locator LED of %1 will be turned on.</source>
+        <translation>Le voyant de localisation de %1 s’allumera.</translation>
+    </message>
+    <message>
+        <source>%1 will be powered on.</source>
+        <translation>%1 sera mis sous tension.</translation>
+    </message>
+    <message>
+        <source>The cluster will treat %1 as fenced.</source>
+        <translation>Le cluster considérera le fencing de %1 comme effectué.</translation>
+    </message>
+    <message>
+        <source>%1 will get quorum on its own.</source>
+        <translation>%1 obtiendra le quorum à lui seul.</translation>
+    </message>
+    <message>
+        <source>The normal votes will apply again on %1.</source>
+        <translation>Les votes normaux s’appliqueront de nouveau sur %1.</translation>
+    </message>
+    <message>
+        <source>The daemons with a pending change will restart on %1.</source>
+        <translation>Les démons dont une modification est en attente redémarreront sur %1.</translation>
+    </message>
+    <message>
+        <source>Fencing and failover will be suspended.</source>
+        <translation>Le fencing et la bascule seront suspendus.</translation>
+    </message>
+    <message>
+        <source>Fencing and failover will resume.</source>
+        <translation>Le fencing et la bascule reprendront.</translation>
+    </message>
+    <message>
+        <source>Both nodes will download their package lists. Nothing will be installed.</source>
+        <translation>Les deux nœuds téléchargeront leurs listes de paquets. Rien ne sera installé.</translation>
+    </message>
+    <message>
+        <source>The record of the unfinished update will be removed.</source>
+        <translation>La trace de la mise à jour inachevée sera supprimée.</translation>
+    </message>
+    <message>
+        <source>Both nodes will lose the quorum server for a short time.</source>
+        <translation>Les deux nœuds perdront brièvement le serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>The new configuration will replace the current one.</source>
+        <translation>La nouvelle configuration remplacera l’actuelle.</translation>
+    </message>
+    <message>
+        <source>The replica of %3 will be updated now.</source>
+        <translation>La réplique de %3 sera mise à jour immédiatement.</translation>
+    </message>
+    <message>
+        <source>%3 will stop at once, without a shutdown.</source>
+        <translation>%3 s’arrêtera immédiatement, sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>%3 will restart at once, without a shutdown.</source>
+        <translation>%3 redémarrera immédiatement, sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>HA will no longer recover %3.</source>
+        <translation>La HA ne relancera plus %3.</translation>
+    </message>
+    <message>
+        <source>HA will manage %3 again.</source>
+        <translation>La HA gérera de nouveau %3.</translation>
+    </message>
+    <message>
+        <source>The failure of %3 will be cleared.</source>
+        <translation>L’échec de %3 sera effacé.</translation>
+    </message>
+    <message>
+        <source>The move and ban constraints of %3 will be removed.</source>
+        <translation>Les contraintes de déplacement et d’exclusion de %3 seront supprimées.</translation>
+    </message>
+    <message>
+        <source>HA will take control of %3.</source>
+        <translation>La HA prendra en charge %3.</translation>
+    </message>
+    <message>
+        <source>Local disks will be replicated first, then HA will take control of %3.</source>
+        <translation>Les disques locaux seront d’abord répliqués, puis la HA prendra en charge %3.</translation>
+    </message>
+    <message>
+        <source>%1 will reconnect %2 to its peer.</source>
+        <translation>%1 reconnectera %2 à l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>The replication of %2 will stop.</source>
+        <translation>La réplication de %2 s’arrêtera.</translation>
+    </message>
+    <message>
+        <source>The resync of %2 will be paused.</source>
+        <translation>La resynchronisation de %2 sera suspendue.</translation>
+    </message>
+    <message>
+        <source>The resync of %2 will resume.</source>
+        <translation>La resynchronisation de %2 reprendra.</translation>
+    </message>
+    <message>
+        <source>The two copies of %2 will be compared.</source>
+        <translation>Les deux copies de %2 seront comparées.</translation>
+    </message>
+    <message>
+        <source>%2 will become Primary on %1.</source>
+        <translation>%2 passera en Primary sur %1.</translation>
+    </message>
+    <message>
+        <source>%2 will become Secondary on %1.</source>
+        <translation>%2 passera en Secondary sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 will use its own disk for %2 again.</source>
+        <translation>%1 utilisera de nouveau son propre disque pour %2.</translation>
+    </message>
+    <message>
+        <source>%1 will stop using its own disk for %2.</source>
+        <translation>%1 cessera d’utiliser son propre disque pour %2.</translation>
+    </message>
+    <message>
+        <source>%1 will apply the configuration files of %2.</source>
+        <translation>%1 appliquera les fichiers de configuration de %2.</translation>
+    </message>
+    <message>
+        <source>The copy of %2 on %1 will be discarded and resynced.</source>
+        <translation>La copie de %2 sur %1 sera abandonnée, puis resynchronisée.</translation>
+    </message>
+    <message>
+        <source>The resync rate of %2 will change.</source>
+        <translation>Le débit de resynchronisation de %2 changera.</translation>
+    </message>
+    <message>
+        <source>The repair will bring the two copies of %2 back in sync.</source>
+        <translation>La réparation resynchronisera les deux copies de %2.</translation>
+    </message>
+    <message>
+        <source>The saved copy will be deleted.</source>
+        <translation>La copie sauvegardée sera supprimée.</translation>
+    </message>
+    <message>
+        <source>The loss will be acknowledged. No data will change.</source>
+        <translation>La perte sera acquittée. Aucune donnée ne sera modifiée.</translation>
+    </message>
+    <message>
+        <source>The power of %1 will be cut.</source>
+        <translation>L’alimentation de %1 sera coupée.</translation>
+    </message>
+    <message>
+        <source>%1 will stop at once, without a shutdown.</source>
+        <translation>%1 s’arrêtera net, sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>%1 will lose its network, and then be fenced.</source>
+        <translation>%1 perdra son réseau, puis subira un fencing.</translation>
+    </message>
+    <message>
+        <source>The copy of %1 on %2 will be overwritten.</source>
+        <translation>La copie de %1 sur %2 sera écrasée.</translation>
+    </message>
+    <message>
+        <source>The copy saved from %1 will replace the current data.</source>
+        <translation>La copie sauvegardée depuis %1 remplacera les données actuelles.</translation>
+    </message>
+    <message>
+        <source>%1 will stop.</source>
+        <translation>%1 s’arrêtera.</translation>
+    </message>
+    <message>
+        <source>%1 will leave the cluster.</source>
+        <translation>%1 quittera le cluster.</translation>
+    </message>
+    <message>
+        <source>%1 will stay out of the cluster.</source>
+        <translation>%1 restera hors du cluster.</translation>
+    </message>
+    <message>
+        <source>%1 will leave the cluster, then rejoin it.</source>
+        <translation>%1 quittera le cluster, puis le réintégrera.</translation>
+    </message>
+    <message>
+        <source>%1 will join the cluster.</source>
+        <translation>%1 rejoindra le cluster.</translation>
+    </message>
+    <message>
+        <source>HA will be able to use %1 again.</source>
+        <translation>La HA pourra de nouveau utiliser %1.</translation>
+    </message>
+    <message>
+        <source>Also print the plan&apos;s rules, safe states and end state.</source>
+        <translation>Afficher aussi les règles, les états sûrs et l’état final du plan.</translation>
+    </message>
+    <message>
+        <source>Also print all guests, the failure scenarios and the advice.</source>
+        <translation>Afficher aussi toutes les VM, les scénarios de panne et les conseils.</translation>
+    </message>
+    <message>
+        <source>%1; currently: %2</source>
+        <translation>%1&#xa0;; actuellement&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Afterwards:</source>
+        <translation>Après l’action&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Pre-checks:</source>
+        <translation>Vérifications préalables&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Steps:</source>
+        <translation>Étapes&#xa0;:</translation>
+    </message>
+    <message>
+        <source>and %1 more (see --verbose)</source>
+        <translation>et %1 de plus (voir --verbose)</translation>
+    </message>
+    <message>
+        <source>HA: %1</source>
+        <translation>HA&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>not under HA</source>
+        <translation>hors HA</translation>
+    </message>
+    <message>
+        <source>advice</source>
+        <translation>conseil</translation>
+    </message>
+    <message>
+        <source>No open problems</source>
+        <translation>Aucun problème ouvert</translation>
+    </message>
+    <message>
+        <source>Advice: %1; accepted problems: %2 (see --verbose)</source>
+        <translation>Conseils&#xa0;: %1&#xa0;; problèmes acceptés&#xa0;: %2 (voir --verbose)</translation>
+    </message>
+    <message>
+        <source>Advice: %1 (see --verbose)</source>
+        <translation>Conseils&#xa0;: %1 (voir --verbose)</translation>
+    </message>
+    <message>
+        <source>Will be down until the node is back: %1</source>
+        <translation>Arrêt prévu jusqu’au retour du nœud&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Will be down until the cluster is started again: %1</source>
+        <translation>Arrêt prévu jusqu’au redémarrage du cluster&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Will be down until the saved copy is restored or dropped: %1</source>
+        <translation>Arrêt prévu tant que la copie de secours ne sera pas restaurée ou abandonnée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Will be down until the node is fenced: %1</source>
+        <translation>Arrêt prévu jusqu’au fencing du nœud&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Will stop without failover: %1</source>
+        <translation>Arrêt prévu, sans bascule&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Will restart: %1</source>
+        <translation>Redémarrage prévu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Will restart on %2: %1</source>
+        <translation>Redémarrage prévu sur %2&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Will migrate live to %2, without an outage: %1</source>
+        <translation>Migration à chaud prévue vers %2, sans coupure&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>au plus %1</translation>
+    </message>
+    <message>
+        <source>shorter than predicted</source>
+        <translation>plus courte que prévu</translation>
+    </message>
+    <message>
+        <source>Both nodes will be Primary, which live migration requires. If the replication link fails, the guest will pause, then continue on one copy.</source>
+        <translation>Les deux nœuds seront Primary, ce qu’exige la migration à chaud. Si le lien de réplication tombe, la VM marquera une pause, puis continuera sur une seule copie.</translation>
+    </message>
+    <message>
+        <source>The live migration of %1 failed, so Pacemaker restarted it. Check the journal of %2 before the next migration</source>
+        <translation>La migration à chaud de %1 a échoué&#xa0;: Pacemaker a donc procédé à un redémarrage. Consultez le journal de %2 avant la prochaine migration</translation>
+    </message>
+    <message>
+        <source>Will restart, with an outage: %1</source>
+        <translation>Redémarrage prévu, avec coupure&#xa0;: %1</translation>
     </message>
 </context>
 <context>

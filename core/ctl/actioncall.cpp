@@ -1,18 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
-#include "core/ctl/output/texttable.h"
 
 #include "core/action/engine/actionwarnings.h"
 #include "core/action/engine/planqueries.h"
 #include "core/action/safety/verbcommand.h"
-#include "core/action/verbs/endstatetext.h"
-#include "core/action/verbs/planlead.h"
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
 #include "core/ctl/console.h"
 #include "core/ctl/output/actionjson.h"
+#include "core/ctl/output/plantext.h"
 #include "core/ctl/waitnotice.h"
 #include "core/model/facts/membership.h"
 #include "core/model/prediction/clusterkind.h"
@@ -41,48 +39,6 @@ ExitCode exitCodeOf(const Outcome &outcome)
         : outcome.kind == OutcomeKind::Refused   ? NotAllowed
         : outcome.kind == OutcomeKind::Cancelled ? Interrupted
                                                  : NotWell;
-}
-
-QString endStateText(const EndState &end)
-{
-    const QList<EndStateRow> rows = endStateRows(end);
-    qsizetype width = 0;
-    for (const EndStateRow &row : rows)
-        width = std::max(width, rendered(row.subject).size());
-    QString text = rendered(Message::tr("Expected end state:")) + u'\n';
-    for (const EndStateRow &row : rows)
-        text += QStringLiteral("  %1  %2\n")
-                    .arg(rendered(row.subject).leftJustified(width), rendered(row.after));
-    return text;
-}
-
-QString planTableText(const PlanTable &table)
-{
-    constexpr qsizetype widestColumn = 48; // one cell may list every guest
-    QList<QStringList> rows{renderedRow(table.columns)};
-    for (const MessageList &row : table.rows)
-        rows << renderedRow(row);
-    return rendered(table.title) + u'\n' + textTable(rows, QStringLiteral("  "), widestColumn);
-}
-
-// Consecutive steps with the same safe state share a line.
-QString safeStatesText(const ActionPlan &plan)
-{
-    QString text;
-    for (size_t first = 0, end = 0; first < plan.steps.size(); first = end) {
-        const SafeState &state = plan.steps[first].info.safeState;
-        while (end < plan.steps.size() && plan.steps[end].info.safeState == state)
-            ++end;
-        if (state.text.isEmpty())
-            continue;
-        const QString steps = end == first + 1 ? QString::number(end)
-                                               : QStringLiteral("%1-%2").arg(first + 1).arg(end);
-        text += QStringLiteral("  %1  %2\n").arg(steps.leftJustified(5), rendered(state.text));
-        if (!state.command.isEmpty())
-            text += QStringLiteral("           %1\n").arg(state.command);
-    }
-    return text.isEmpty() ? text
-                          : rendered(Message::tr("Safe state if a step fails:")) + u'\n' + text;
 }
 
 // Runs one action for one invocation. Main thread.
@@ -153,7 +109,7 @@ private:
         if (m_options.plan && m_options.json)
             writeToTerminal(stdout, planDocument(m_name, m_plan, m_endState));
         else
-            printForUser(planText(m_plan, m_endState, *snapshot()));
+            printForUser(planText(m_plan, m_endState, *snapshot(), m_options.verbosity));
         if (m_options.plan)
             return m_plan.blocked() ? NotAllowed : Done;
         return start(planner);
@@ -214,10 +170,11 @@ private:
                 return m_options.onWriteFailure(note.text);
             m_notes << withClusterName(rendered(note.text), m_options.cluster);
             printForUser(rendered(message(word(note.severity))) + QStringLiteral("  ")
-                         + m_notes.last() + u'\n');
+                         + rendered(note.text) + u'\n');
         });
         connect(run.get(), &ActionRun::changed, this, [this](const ActionPlan &now) {
-            printForUser(planText(now, predictEndState(now, *snapshot()), *snapshot()));
+            printForUser(
+                planText(now, predictEndState(now, *snapshot()), *snapshot(), m_options.verbosity));
         });
         connect(run.get(), &ActionRun::finished, this, &ActionCall::end);
         // A command that runs several plans may be between two of them.
@@ -254,7 +211,7 @@ private:
         if (!outcome.result.isEmpty())
             printForUser(rendered(outcome.result) + u'\n');
         if (outcome.error) {
-            printErrorLine(outcome.error->what);
+            printErrorLine(withClusterName(rendered(outcome.error->what), m_options.cluster));
             if (!outcome.error->detail.isEmpty())
                 writeToTerminal(stderr, printable(outcome.error->detail.trimmed() + u'\n'));
         }
@@ -290,7 +247,8 @@ private:
     // Text for the user, printed in addition to any JSON document.
     void printForUser(const QString &text) const
     {
-        writeToTerminal(m_options.json ? stderr : stdout, printable(text));
+        writeToTerminal(m_options.json ? stderr : stdout,
+                        printable(withClusterName(text, m_options.cluster)));
     }
 
     const QString m_name;
@@ -337,44 +295,6 @@ QString outcomeText(const Outcome &outcome)
         QT_TRANSLATE_NOOP("Core", "Result unknown.")};
     static_assert(sentences.size() == size_t(OutcomeKind::Unknown) + 1);
     return rendered(message(sentences[size_t(outcome.kind)]));
-}
-
-QString planText(const ActionPlan &plan, const EndState &end, const ClusterSnapshot &snapshot)
-{
-    QString text = rendered(plan.title) + u'\n';
-    if (const Message lead = planSummaryOf(plan, snapshot); !lead.isEmpty())
-        text += rendered(lead) + u'\n';
-    if (!plan.blocked())
-        text += rendered(plan.impact().text) + u'\n';
-    QStringList touched;
-    for (const NodeName &node : plan.touches)
-        touched << node.text();
-    if (!touched.isEmpty())
-        text += rendered(Message::tr("affects: %1", {touched.join(QStringLiteral(", "))})) + u'\n';
-    for (const Finding &finding : plan.findings)
-        text += QStringLiteral("  %1  %2  (%3)\n")
-                    .arg(rendered(message(word(finding.severity))), rendered(finding.text),
-                         finding.source.isEmpty() ? finding.id : finding.source);
-    for (const PlanTable &table : plan.tables)
-        text += planTableText(table);
-    if (!plan.tables.isEmpty() && !plan.steps.empty())
-        text += rendered(Message::tr("Steps")) + u'\n';
-    for (int i = 0; i < int(plan.steps.size()); ++i) {
-        const StepInfo &info = plan.steps[size_t(i)].info;
-        if (i == plan.pointOfNoReturnStep())
-            text += QStringLiteral("  -- ") + rendered(Message::tr("point of no return")) + u'\n';
-        text += QStringLiteral("  %1. %2\n       %3\n")
-                    .arg(i + 1)
-                    .arg(rendered(info.title),
-                         QString(info.preview).replace(u'\n', QStringLiteral("\n       ")));
-    }
-    text += safeStatesText(plan);
-    if (plan.blocked())
-        return text;
-    if (const std::optional<Verdict> &failover = plan.changes.failover)
-        text += rendered(Message::tr("Failover afterwards: %1", {MessageList{failover->headline}}))
-            + u'\n';
-    return plan.verb ? text + endStateText(end) : text;
 }
 
 int runAction(const ClusterProfile &profile, const ActionOptions &options, MakePlanner make,

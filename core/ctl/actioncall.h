@@ -8,11 +8,6 @@
 
 namespace Ctl
 {
-// Formats the plan's summary, impact, findings, steps with their commands, point of no return and
-// end state.
-QString planText(const Core::ActionPlan &plan, const Core::EndState &end,
-                 const Core::ClusterSnapshot &snapshot);
-
 // How long the fence paths may be tested before the plan is made. Zero if the plan's Failover
 // prediction does not need them.
 std::chrono::seconds fencePathWait(const Core::ActionPlan &draft, const ActionOptions &options,

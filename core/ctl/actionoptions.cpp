@@ -44,7 +44,8 @@ std::optional<QString> promptForConfirmation(const ActionPlan &plan)
 
 QList<Option> withActionOptions(const QList<Option> &commandOptions)
 {
-    return commandOptions + QList{planOption, yesOption, confirmOption, reasonOption, jsonOption};
+    return commandOptions
+        + QList{planOption, yesOption, confirmOption, reasonOption, verbosePlanOption, jsonOption};
 }
 
 ActionOptions actionOptionsOf(const CommandLine &line)
@@ -53,6 +54,7 @@ ActionOptions actionOptionsOf(const CommandLine &line)
     options.plan = line.has(planOption);
     options.yes = line.has(yesOption);
     options.json = line.has(jsonOption);
+    options.verbosity = line.has(verbosePlanOption) ? Verbosity::Verbose : Verbosity::Normal;
     options.confirm = line.values(confirmOption);
     options.reason = line.value(reasonOption).value_or(QString());
     options.cluster = line.operands().value(0);

@@ -4,6 +4,7 @@
 
 #include "core/action/engine/actionrunner.h"
 #include "core/ctl/commandline.h"
+#include "core/ctl/output/verbosity.h"
 
 #include <QDeadlineTimer>
 
@@ -21,6 +22,9 @@ inline constexpr Option confirmOption{
     OptionKind::Repeatable};
 inline constexpr Option reasonOption{"--reason", "TEXT",
                                      QT_TRANSLATE_NOOP("Core", "Record this reason.")};
+inline constexpr Option verbosePlanOption{
+    "--verbose", "",
+    QT_TRANSLATE_NOOP("Core", "Also print the plan's rules, safe states and end state.")};
 // Returns `commandOptions`, followed by the options shared by all commands that run a plan.
 QList<Option> withActionOptions(const QList<Option> &commandOptions = {});
 
@@ -28,6 +32,7 @@ struct ActionOptions {
     bool plan = false;
     bool yes = false;
     bool json = false; // one document on stdout, text on stderr
+    Verbosity verbosity = Verbosity::Normal;
     QStringList confirm; // if any is given, each typed confirmation must be among them
     QString reason;
     QString cluster; // as the user named it, for the commands that a result suggests

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/onecluster.h"
 
+#include "core/action/safety/verbcommand.h"
 #include "core/config/bmcpasswordfile.h"
 #include "core/ctl/commandline.h"
 #include "core/ctl/console.h"
@@ -42,8 +43,9 @@ void declineSessionPrompts(Session &session, const QStringList &hostKeys)
 {
     QObject::connect(&session, &Session::hostKeyAsked, &session,
                      [&session, hostKeys](const HostKeyQuestion &pendingQuestion) {
-                         session.answerHostKey(pendingQuestion.id,
-                                               acceptsHostKey(pendingQuestion, hostKeys));
+                         session.answerHostKey(
+                             pendingQuestion.id,
+                             acceptsHostKey(pendingQuestion, hostKeys, session.profile().name));
                      });
     QObject::connect(
         &session, &Session::secretAsked, &session,
@@ -60,15 +62,17 @@ void declineSessionPrompts(Session &session, const QStringList &hostKeys)
         });
 }
 
-bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerprints)
+bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerprints,
+                    const QString &cluster)
 {
     if (fingerprints.contains(question.sha256))
         return true;
     if (isCertificatePrompt(question)) {
-        printErrorLine(Message::tr(
+        const Message text = Message::tr(
             "%1: unknown BMC certificate %2; compare it with the BMC's own, then "
             "run: binomectl bmc CLUSTER %1 trust %3",
-            {question.machine.text(), hexFingerprint(question.sha256), question.sha256}));
+            {question.machine.text(), hexFingerprint(question.sha256), question.sha256});
+        printErrorLine(withClusterName(rendered(text), cluster));
         return false;
     }
     printErrorLine(

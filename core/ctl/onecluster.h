@@ -15,7 +15,8 @@
 namespace Ctl
 {
 // Whether the key has one of these SHA-256 fingerprints. If not, prints its fingerprint.
-bool acceptsHostKey(const Core::HostKeyQuestion &question, const QStringList &fingerprints);
+bool acceptsHostKey(const Core::HostKeyQuestion &question, const QStringList &fingerprints,
+                    const QString &cluster = {});
 
 // A script cannot answer prompts, so passwords must be in the keychain. `hostKeys`: fingerprints of
 // unknown host keys to accept.

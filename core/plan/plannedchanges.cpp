@@ -37,24 +37,24 @@ Message stopText(StoppedUntil until, const MessageList &names)
 {
     switch (until) {
     case StoppedUntil::NodeReturns:
-        return Message::tr("Down until the node is back: %1", {names});
+        return Message::tr("Will be down until the node is back: %1", {names});
     case StoppedUntil::ClusterStarts:
-        return Message::tr("Down until the cluster is started again: %1", {names});
+        return Message::tr("Will be down until the cluster is started again: %1", {names});
     case StoppedUntil::CopyDecision:
-        return Message::tr("Down until the saved copy is restored or dropped: %1", {names});
+        return Message::tr("Will be down until the saved copy is restored or dropped: %1", {names});
     case StoppedUntil::NodeFenced:
-        return Message::tr("Down until the node is fenced: %1", {names});
+        return Message::tr("Will be down until the node is fenced: %1", {names});
     case StoppedUntil::Started:
         break;
     }
-    return Message::tr("Stopped without failover: %1", {names});
+    return Message::tr("Will stop without failover: %1", {names});
 }
 
 Message restartText(const NodeName &to, const MessageList &names,
                     const std::optional<TimeRange> &outage)
 {
-    const Message text = to.isEmpty() ? Message::tr("Restarted: %1", {names})
-                                      : Message::tr("Restarted on %2: %1", {names, to.text()});
+    const Message text = to.isEmpty() ? Message::tr("Will restart: %1", {names})
+                                      : Message::tr("Will restart on %2: %1", {names, to.text()});
     if (!outage)
         return text;
     return Message::tr("%1 (down for about %2 to %3)",
@@ -71,7 +71,8 @@ Message changeText(const GuestChange &change, const MessageList &names,
     case GuestChangeKind::Restarts:
         return restartText(change.to, names, outage);
     case GuestChangeKind::Migrates:
-        return Message::tr("Migrated live to %2, without an outage: %1", {names, change.to.text()});
+        return Message::tr("Will migrate live to %2, without an outage: %1",
+                           {names, change.to.text()});
     case GuestChangeKind::Starts:
         return Message::tr("Will start: %1", {names});
     case GuestChangeKind::Unpredicted:

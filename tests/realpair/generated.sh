@@ -173,14 +173,14 @@ compare_action()
 {
     local before guest lasting named status=0
     before=$(running_guests n1)
-    act "$@" --confirm "${*: -1}" || status=$?
+    act "$@" --verbose --confirm "${*: -1}" || status=$?
     settle n1
     if [ "$status" = 77 ]; then
         runs_exactly n1 "$before"
         return
     fi
     [ "$status" = 0 ]
-    named=$(sed -n 's/.*Stopped without failover: \(.*\)  (impact.stopped)/\1/p' "$world/last-output" | tr -d ,)
+    named=$(sed -n 's/.*Will stop without failover: \(.*\)  (impact.stopped)/\1/p' "$world/last-output" | tr -d ,)
     lasting=$(lasting_guests n1)
     for guest in $before; do
         if [[ " $named " == *" $guest "* ]]; then

@@ -4,6 +4,8 @@
 
 #include "core/model/facts/guests.h"
 
+#include <QRegularExpression>
+
 namespace Core
 {
 using namespace Qt::StringLiterals;
@@ -58,8 +60,10 @@ QString commandFor(const Verb &verb, const ClusterSnapshot &snapshot)
 
 QString withClusterName(QString text, const QString &cluster)
 {
-    if (!cluster.isEmpty() && text.contains(u"binomectl "))
-        text.replace(u" CLUSTER"_s, u' ' + QString::fromUtf8(shellLine({cluster, {}})));
+    // A script in the same text may contain the word too.
+    static const QRegularExpression placeholder(uR"(binomectl(?: [a-z-]+){1,2} \KCLUSTER\b)"_s);
+    if (!cluster.isEmpty())
+        text = text.split(placeholder).join(QString::fromUtf8(shellLine({cluster, {}})));
     return text;
 }
 } // namespace Core

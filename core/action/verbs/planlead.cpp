@@ -16,54 +16,57 @@ struct VerbLead {
 
 // Summaries for the verbs that change neither a node's state nor a guest's location.
 constexpr VerbLead verbLeads[] = {
-    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "The locator LED of %1 is turned on.")},
-    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "%1 is powered on.")},
-    {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "The cluster treats %1 as fenced.")},
-    {VerbKind::LowerVotes, QT_TRANSLATE_NOOP("Core", "%1 gets quorum on its own.")},
-    {VerbKind::RestoreVotes, QT_TRANSLATE_NOOP("Core", "The normal votes apply again on %1.")},
+    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "The locator LED of %1 will be turned on.")},
+    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "%1 will be powered on.")},
+    {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "The cluster will treat %1 as fenced.")},
+    {VerbKind::LowerVotes, QT_TRANSLATE_NOOP("Core", "%1 will get quorum on its own.")},
+    {VerbKind::RestoreVotes, QT_TRANSLATE_NOOP("Core", "The normal votes will apply again on %1.")},
     {VerbKind::RestartDaemons,
-     QT_TRANSLATE_NOOP("Core", "The daemons with a pending change restart on %1.")},
-    {VerbKind::DisarmHa, QT_TRANSLATE_NOOP("Core", "Fencing and failover are suspended.")},
-    {VerbKind::ArmHa, QT_TRANSLATE_NOOP("Core", "Fencing and failover resume.")},
+     QT_TRANSLATE_NOOP("Core", "The daemons with a pending change will restart on %1.")},
+    {VerbKind::DisarmHa, QT_TRANSLATE_NOOP("Core", "Fencing and failover will be suspended.")},
+    {VerbKind::ArmHa, QT_TRANSLATE_NOOP("Core", "Fencing and failover will resume.")},
     {VerbKind::RefreshPackages,
-     QT_TRANSLATE_NOOP("Core", "Both nodes download their package lists. Nothing is installed.")},
+     QT_TRANSLATE_NOOP("Core",
+                       "Both nodes will download their package lists. Nothing will be installed.")},
     {VerbKind::AbandonUpdate,
-     QT_TRANSLATE_NOOP("Core", "The record of the unfinished update is removed.")},
+     QT_TRANSLATE_NOOP("Core", "The record of the unfinished update will be removed.")},
     {VerbKind::DrillQuorumLoss,
-     QT_TRANSLATE_NOOP("Core", "Both nodes lose the quorum server for a short time.")},
+     QT_TRANSLATE_NOOP("Core", "Both nodes will lose the quorum server for a short time.")},
     {VerbKind::ActivateConfig,
-     QT_TRANSLATE_NOOP("Core", "The new configuration replaces the current one.")},
-    {VerbKind::Replicate, QT_TRANSLATE_NOOP("Core", "The replica of %3 is updated now.")},
-    {VerbKind::StopGuest, QT_TRANSLATE_NOOP("Core", "%3 stops at once, without a shutdown.")},
-    {VerbKind::ResetGuest, QT_TRANSLATE_NOOP("Core", "%3 restarts at once, without a shutdown.")},
-    {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "HA no longer recovers %3.")},
-    {VerbKind::ReleaseGuest, QT_TRANSLATE_NOOP("Core", "HA no longer recovers %3.")},
-    {VerbKind::UnprotectGuest, QT_TRANSLATE_NOOP("Core", "HA no longer recovers %3.")},
-    {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "HA manages %3 again.")},
-    {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "The failure of %3 is cleared.")},
+     QT_TRANSLATE_NOOP("Core", "The new configuration will replace the current one.")},
+    {VerbKind::Replicate, QT_TRANSLATE_NOOP("Core", "The replica of %3 will be updated now.")},
+    {VerbKind::StopGuest, QT_TRANSLATE_NOOP("Core", "%3 will stop at once, without a shutdown.")},
+    {VerbKind::ResetGuest,
+     QT_TRANSLATE_NOOP("Core", "%3 will restart at once, without a shutdown.")},
+    {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "HA will no longer recover %3.")},
+    {VerbKind::ReleaseGuest, QT_TRANSLATE_NOOP("Core", "HA will no longer recover %3.")},
+    {VerbKind::UnprotectGuest, QT_TRANSLATE_NOOP("Core", "HA will no longer recover %3.")},
+    {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "HA will manage %3 again.")},
+    {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "The failure of %3 will be cleared.")},
     {VerbKind::ClearBans,
-     QT_TRANSLATE_NOOP("Core", "The move and ban constraints of %3 are removed.")},
-    {VerbKind::ManageGuest, QT_TRANSLATE_NOOP("Core", "HA takes control of %3.")},
+     QT_TRANSLATE_NOOP("Core", "The move and ban constraints of %3 will be removed.")},
+    {VerbKind::ManageGuest, QT_TRANSLATE_NOOP("Core", "HA will take control of %3.")},
     {VerbKind::ProtectGuest,
-     QT_TRANSLATE_NOOP("Core", "Local disks are replicated first, then HA takes control of %3.")},
-    {VerbKind::Connect, QT_TRANSLATE_NOOP("Core", "%1 reconnects %2 to its peer.")},
-    {VerbKind::Disconnect, QT_TRANSLATE_NOOP("Core", "The replication of %2 stops.")},
-    {VerbKind::PauseSync, QT_TRANSLATE_NOOP("Core", "The resync of %2 is paused.")},
-    {VerbKind::ResumeSync, QT_TRANSLATE_NOOP("Core", "The resync of %2 resumes.")},
-    {VerbKind::Verify, QT_TRANSLATE_NOOP("Core", "The two copies of %2 are compared.")},
-    {VerbKind::Primary, QT_TRANSLATE_NOOP("Core", "%2 becomes Primary on %1.")},
-    {VerbKind::Secondary, QT_TRANSLATE_NOOP("Core", "%2 becomes Secondary on %1.")},
-    {VerbKind::Attach, QT_TRANSLATE_NOOP("Core", "%1 uses its own disk for %2 again.")},
-    {VerbKind::Detach, QT_TRANSLATE_NOOP("Core", "%1 stops using its own disk for %2.")},
-    {VerbKind::Adjust, QT_TRANSLATE_NOOP("Core", "%1 applies the configuration files of %2.")},
+     QT_TRANSLATE_NOOP("Core",
+                       "Local disks will be replicated first, then HA will take control of %3.")},
+    {VerbKind::Connect, QT_TRANSLATE_NOOP("Core", "%1 will reconnect %2 to its peer.")},
+    {VerbKind::Disconnect, QT_TRANSLATE_NOOP("Core", "The replication of %2 will stop.")},
+    {VerbKind::PauseSync, QT_TRANSLATE_NOOP("Core", "The resync of %2 will be paused.")},
+    {VerbKind::ResumeSync, QT_TRANSLATE_NOOP("Core", "The resync of %2 will resume.")},
+    {VerbKind::Verify, QT_TRANSLATE_NOOP("Core", "The two copies of %2 will be compared.")},
+    {VerbKind::Primary, QT_TRANSLATE_NOOP("Core", "%2 will become Primary on %1.")},
+    {VerbKind::Secondary, QT_TRANSLATE_NOOP("Core", "%2 will become Secondary on %1.")},
+    {VerbKind::Attach, QT_TRANSLATE_NOOP("Core", "%1 will use its own disk for %2 again.")},
+    {VerbKind::Detach, QT_TRANSLATE_NOOP("Core", "%1 will stop using its own disk for %2.")},
+    {VerbKind::Adjust, QT_TRANSLATE_NOOP("Core", "%1 will apply the configuration files of %2.")},
     {VerbKind::Invalidate,
-     QT_TRANSLATE_NOOP("Core", "The copy of %2 on %1 is discarded and resynced.")},
-    {VerbKind::SetRate, QT_TRANSLATE_NOOP("Core", "The resync rate of %2 changes.")},
+     QT_TRANSLATE_NOOP("Core", "The copy of %2 on %1 will be discarded and resynced.")},
+    {VerbKind::SetRate, QT_TRANSLATE_NOOP("Core", "The resync rate of %2 will change.")},
     {VerbKind::Repair,
-     QT_TRANSLATE_NOOP("Core", "The repair brings the two copies of %2 back in sync.")},
-    {VerbKind::DropCopy, QT_TRANSLATE_NOOP("Core", "The saved copy is deleted.")},
+     QT_TRANSLATE_NOOP("Core", "The repair will bring the two copies of %2 back in sync.")},
+    {VerbKind::DropCopy, QT_TRANSLATE_NOOP("Core", "The saved copy will be deleted.")},
     {VerbKind::AcknowledgeLoss,
-     QT_TRANSLATE_NOOP("Core", "The loss is acknowledged. No data changes.")},
+     QT_TRANSLATE_NOOP("Core", "The loss will be acknowledged. No data will change.")},
 };
 
 Message verbSummaryText(const ActionPlan &plan, const Verb &verb)
@@ -81,11 +84,11 @@ Message abruptCauseText(const Verb &verb)
 {
     using enum VerbKind;
     if (verb.kind == Fence || verb.kind == PowerOff || verb.kind == PowerCycle)
-        return Message::tr("The power of %1 is cut.", {verb.node.text()});
+        return Message::tr("The power of %1 will be cut.", {verb.node.text()});
     if (verb.kind == PowerReset || verb.kind == DrillPowerLoss)
-        return Message::tr("%1 stops at once, without a shutdown.", {verb.node.text()});
+        return Message::tr("%1 will stop at once, without a shutdown.", {verb.node.text()});
     if (verb.kind == DrillNetworkLoss)
-        return Message::tr("%1 loses its network, and is then fenced.", {verb.node.text()});
+        return Message::tr("%1 will lose its network, and then be fenced.", {verb.node.text()});
     return {};
 }
 
@@ -93,10 +96,11 @@ Message overwriteText(const ActionPlan &plan, const Verb &verb)
 {
     // A plan that only finishes a repair does not have the "splitbrain.final" warning.
     if (firstWith(plan.findings, &Finding::id, QStringLiteral("splitbrain.final")))
-        return Message::tr("The copy of %1 on %2 is overwritten.",
+        return Message::tr("The copy of %1 on %2 will be overwritten.",
                            {verb.resource.text(), verb.node.text()});
     if (verb.kind == VerbKind::RestoreCopy)
-        return Message::tr("The copy saved from %1 replaces the current data.", {verb.node.text()});
+        return Message::tr("The copy saved from %1 will replace the current data.",
+                           {verb.node.text()});
     return {};
 }
 
@@ -104,19 +108,19 @@ Message nodeChangeText(const NodeName &node, NodeChange change, const ClusterSna
 {
     switch (change) {
     case NodeChange::Unpredicted:
-        return Message::tr("%1 stops.", {node.text()});
+        return Message::tr("%1 will stop.", {node.text()});
     case NodeChange::Leaves:
         return isListedAsMember(node, snapshot)
-            ? Message::tr("%1 leaves the cluster.", {node.text()})
-            : Message::tr("%1 stays out of the cluster.", {node.text()});
+            ? Message::tr("%1 will leave the cluster.", {node.text()})
+            : Message::tr("%1 will stay out of the cluster.", {node.text()});
     case NodeChange::Joins:
         return isListedAsMember(node, snapshot)
-            ? Message::tr("%1 leaves the cluster, then rejoins it.", {node.text()})
-            : Message::tr("%1 joins the cluster.", {node.text()});
+            ? Message::tr("%1 will leave the cluster, then rejoin it.", {node.text()})
+            : Message::tr("%1 will join the cluster.", {node.text()});
     case NodeChange::StopsServing:
         return Message::tr("HA will no longer use %1.", {node.text()});
     case NodeChange::ServesAgain:
-        return Message::tr("HA can use %1 again.", {node.text()});
+        return Message::tr("HA will be able to use %1 again.", {node.text()});
     }
     return {};
 }

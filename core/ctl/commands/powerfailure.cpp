@@ -185,8 +185,8 @@ Subcommand powerFailureSubcommand()
                        QT_TRANSLATE_NOOP("Core",
                                          "Stop the guests and both nodes in order. If that is "
                                          "blocked or fails, shut the nodes down directly.")}},
-            .options
-            = {deadlineOption, firstOption, planOption, yesOption, confirmOption, reasonOption},
+            .options = {deadlineOption, firstOption, planOption, yesOption, confirmOption,
+                        reasonOption, verbosePlanOption},
             .notes = QT_TRANSLATE_NOOP(
                 "Core",
                 "After two thirds of SECONDS, each node shuts itself down, even if it has lost "

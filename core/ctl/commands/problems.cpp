@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/problems.h"
 
+#include "core/action/safety/verbcommand.h"
 #include "core/base/terminal.h"
 #include "core/base/username.h"
 #include "core/ctl/actionoptions.h"
@@ -36,6 +37,7 @@ constexpr Option forOption{"--for", "TIME",
 constexpr const char *problemsCommand = "problems";
 
 struct ProblemsCall {
+    QString cluster; // as typed
     ClusterProfile profile;
     QString id;
     bool json = false;
@@ -126,7 +128,7 @@ int listProblems(const ProblemsCall &call, const Problems &problems)
                      {"problems", listOf(problems, writeProblem)}});
         writeToTerminal(stdout, json.document());
     } else {
-        printToStdout(problemsText(problems));
+        printToStdout(withClusterName(problemsText(problems), call.cluster));
     }
     if (firstWith(problems, &Problem::kind, ProblemKind::ClusterUnreachable))
         return CannotReach;
@@ -287,6 +289,7 @@ int runProblems(const CommandLine &line)
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
     call.profile = std::get<ClusterProfile>(profile);
+    call.cluster = operands.first();
     call.id = operands.value(2);
     if (reopens)
         return reopenProblem(call);

@@ -75,8 +75,11 @@ void writeNodeEndState(JsonWriter &json, const NodeEndState &node)
 
 void writeVerdictEndState(JsonWriter &json, const Verdict &verdict)
 {
-    json.object({{"state", stateKeyword(verdictWords, verdict.state)},
-                 {"headline", rendered(verdict.headline)}});
+    json.object(
+        {{"state", stateKeyword(verdictWords, verdict.state)},
+         {"headline", rendered(verdict.headline)},
+         {"reason",
+          orNull(verdict.state == VerdictState::Ok ? QString() : rendered(verdict.reason))}});
 }
 
 void writeEndState(JsonWriter &json, const ActionPlan &plan, const EndState &end)

@@ -263,7 +263,7 @@ void reportManagedGuests(CorosyncNodeDraft &draft)
     expectSideEffects(draft.plan, draft.survivor, draft.snapshot);
     if (!stranded.isEmpty())
         warn(draft.plan, "services.down",
-             Message::tr("Stopped without failover: %1", {namesOf(stranded)}), "rule 20");
+             Message::tr("Will stop without failover: %1", {namesOf(stranded)}), "rule 20");
     if (managed.isEmpty())
         return;
     const char *text = usesResourceTerms(draft.snapshot)

@@ -110,10 +110,10 @@ void describeSimulatedChanges(ActionPlan &plan, const QString &subject)
             addFinding(plan, severity, id, message(text, {list.join(QStringLiteral(", "))}));
     };
     report(Severity::Warning, "impact.stopped",
-           QT_TRANSLATE_NOOP("Core", "Stopped without failover: %1"),
+           QT_TRANSLATE_NOOP("Core", "Will stop without failover: %1"),
            names.value(GuestChangeKind::Stops));
     report(Severity::Warning, "impact.moved",
-           QT_TRANSLATE_NOOP("Core", "Restarted, with an outage: %1"),
+           QT_TRANSLATE_NOOP("Core", "Will restart, with an outage: %1"),
            names.value(GuestChangeKind::Restarts));
     report(
         Severity::Error, "impact.unasked",

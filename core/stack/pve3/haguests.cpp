@@ -101,7 +101,7 @@ bool reportHaGuestStops(ActionPlan &plan, const NodeName &node, const NodeName &
     });
     if (!stranded.isEmpty())
         warn(plan, "services.down",
-             Message::tr("Stopped without failover: %1", {namesOf(stranded)}), "rule 20");
+             Message::tr("Will stop without failover: %1", {namesOf(stranded)}), "rule 20");
     expectStop(plan, stranded, StoppedUntil::NodeReturns);
     stopping.removeIf([&stranded](const GuestView &guest) { return stranded.contains(guest); });
     if (stopping.isEmpty())

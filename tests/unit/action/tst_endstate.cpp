@@ -4,7 +4,6 @@
 
 #include "core/action/verbs/endstatetext.h"
 #include "core/action/verbs/planlead.h"
-#include "core/ctl/actioncall.h"
 #include "core/model/facts/firstof.h"
 #include "tests/testmain.h"
 #include "tests/unit/actionrig.h"
@@ -196,20 +195,12 @@ private slots:
         QVERIFY(endStateTextOf(predictEndState(plan, s), u"Failover"_s).endsWith(u"runs on pve1"));
     }
 
-    void binomectlShowsTheNodeImpactFirst()
-    {
-        const ClusterSnapshot s = protectedPair();
-        const ActionPlan plan = planVerb({VerbKind::Fence, node(2)}, s);
-        QCOMPARE(Ctl::planText(plan, predictEndState(plan, s), s).section(u'\n', 1, 1),
-                 u"The power of node2 is cut. node2 leaves the cluster, then rejoins it."_s);
-    }
-
     void aRestoreListsOverwrittenDataFirst()
     {
         ActionPlan plan;
         plan.verb = Verb{VerbKind::RestoreCopy, node(2)};
         QCOMPARE(logText(planSummaryOf(plan, protectedPair())),
-                 u"The copy saved from node2 replaces the current data."_s);
+                 u"The copy saved from node2 will replace the current data."_s);
     }
 
     void memoryMovesWithTheGuest()
@@ -247,10 +238,11 @@ private slots:
         s.machines[node(1)].running.value->ids << 103;
         const Impact impact = planVerb({VerbKind::Fence, node(1)}, s).impact();
         QCOMPARE(impact.harm, Harm::Down);
-        QVERIFY2(logText(impact.text)
-                     .startsWith(u"Stopped without failover: 103. Restarted on node2: 100, 101 "
-                                 u"(down for about "),
-                 qPrintable(logText(impact.text)));
+        QVERIFY2(
+            logText(impact.text)
+                .startsWith(u"Will stop without failover: 103. Will restart on node2: 100, 101 "
+                            u"(down for about "),
+            qPrintable(logText(impact.text)));
     }
 
     void aRequestedStopKeepsTheServiceVerdictGood()

@@ -428,7 +428,7 @@ void TstSplitBrain::theGuestOutageIsStatedFirst()
 {
     const ActionPlan both = planRepair(saving(2), bothWrote());
     QCOMPARE(rendered(both.impact().text),
-             QStringLiteral("Down until the saved copy is restored or dropped: 101"));
+             QStringLiteral("Will be down until the saved copy is restored or dropped: 101"));
     const ActionPlan idle = planRepair(discarding(2), split());
     QCOMPARE(idle.impact().harm, Harm::None);
 }

@@ -48,7 +48,8 @@ private slots:
             for (const VerbKind kind : {PowerOff, PowerCycle, PowerReset}) {
                 const ActionPlan plan = planFor(kind, outputs);
                 QVERIFY(!plan.blocked());
-                QCOMPARE(logText(plan.impact().text), u"Down until the node is fenced: web"_s);
+                QCOMPARE(logText(plan.impact().text),
+                         u"Will be down until the node is fenced: web"_s);
                 QVERIFY(plan.changes.guests.value(idFromGuestName(u"web"_s)).uncertain);
                 QVERIFY(PacemakerPair::findingText(plan.findings, "guests.stop")
                             .contains(u"acknowledge the fencing"));

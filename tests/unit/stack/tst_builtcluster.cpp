@@ -66,7 +66,8 @@ private slots:
         using enum VerbKind;
         for (const VerbKind kind : {Maintenance, LeaveCluster, RebootNode, ShutDownNode}) {
             const ActionPlan plan = drainPlan(kind);
-            QCOMPARE(logText(plan.impact().text), u"Migrated live to n2, without an outage: vm1"_s);
+            QCOMPARE(logText(plan.impact().text),
+                     u"Will migrate live to n2, without an outage: vm1"_s);
             const QString commands = plan.steps.at(0).info.preview;
             QVERIFY(commands.contains(u"cli-ban-vm2-on-n1")); // vm2 must not take the place of vm1
             QCOMPARE(commands.contains(u"--lifetime reboot"), kind != Maintenance);
@@ -79,7 +80,7 @@ private slots:
             VerbKind::Maintenance, captured(u"built-drain.trial"_s).replace("* Migrate", "* Move"));
         QCOMPARE(plan.steps.at(0).info.preview, u"crm_standby --node n1 --update on"_s);
         QCOMPARE(findingText(plan.findings, "impact.moved"),
-                 u"Restarted, with an outage: vm1 → n2"_s);
+                 u"Will restart, with an outage: vm1 → n2"_s);
     }
 
     void aDrainIsDoneOnlyWithoutItsBans()
@@ -93,6 +94,19 @@ private slots:
             "</resources><bans><ban id='cli-ban-vm1-on-n1' resource='vm1' node='n1'/></bans>");
         SettledCluster banned(drained.snapshot());
         QVERIFY(!drain.execute(banned));
+    }
+
+    void aMigrationThatBecameARestartFails()
+    {
+        const QByteArray failed = "</resources><failures><failure op_key='vm1_migrate_to_0' "
+                                  "node='n1' task='migrate_to'/></failures>";
+        SettledCluster cluster(
+            builtOutputs("follow-up").replace("</resources>", failed).snapshot());
+        const Expected<void> result = drainPlan(VerbKind::Maintenance).steps.at(0).execute(cluster);
+        QVERIFY(!result && logText(result.error().what).contains(u"Pacemaker restarted it"));
+        const QByteArray failedEarlier
+            = captured(u"built-drain.trial"_s).replace("</resources>", failed);
+        QVERIFY(drainPlan(VerbKind::Maintenance, failedEarlier).steps.at(0).execute(cluster));
     }
 
     void aFailedDrainRemovesItsBansAndTheStandby()

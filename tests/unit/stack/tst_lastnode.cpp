@@ -313,7 +313,8 @@ void TstLastNode::stoppingBothNamesTheGuestsThatRestart()
     ActionPlan plan = planBothNodes(userRequest, s);
     QVERIFY2(has(plan, Severity::Note, "services.forgotten"), dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Note, "service.killed"));
-    QVERIFY(logText(plan.impact().text).startsWith(u"Down until the cluster is started again"_s));
+    QVERIFY(logText(plan.impact().text)
+                .startsWith(u"Will be down until the cluster is started again"_s));
     for (const int id : {1, 2})
         s.machines[node(id)].ha.value->services[2].state = ServiceState::Disabled;
     stopGuests(s, 2);

@@ -470,10 +470,10 @@ void TstNodePlan::theRebootImpactAccountsForGuestsThatStartAtBoot()
     ClusterSnapshot s = clusterWithRgmanager();
     s.machines[node(2)].running.value->ids << 103; // not under HA
     const auto impact = [&s] { return logText(plan(VerbKind::RebootNode, s).impact().text); };
-    QVERIFY(impact().startsWith(u"Stopped without failover: 103. Restarted on node1: 102"));
+    QVERIFY(impact().startsWith(u"Will stop without failover: 103. Will restart on node1: 102"));
     s.machines[node(2)].bootGuests
         = Sample::observedFact(node(2), "boot-guests", BootGuests{{103}});
-    QVERIFY(impact().startsWith(u"Down until the node is back: 103."));
+    QVERIFY(impact().startsWith(u"Will be down until the node is back: 103."));
 }
 
 BINOME_TEST(TstNodePlan)

@@ -51,7 +51,7 @@ private slots:
         QVERIFY(!plan.query && !plan.blocked());
         QCOMPARE(plan.steps.at(0).info.preview, u"crm_resource --resource nfs --move --node n2"_s);
         QCOMPARE(findingText(plan.findings, "impact.moved"),
-                 u"Restarted, with an outage: nfs-fs → n2, nfs-ip → n2"_s);
+                 u"Will restart, with an outage: nfs-fs → n2, nfs-ip → n2"_s);
         QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
     }
 
@@ -89,7 +89,7 @@ private slots:
     {
         const ActionPlan plan = simulatedPlan(verbOn(VerbKind::DisableService, u"nfs-fs"_s),
                                               u"healthy"_s, u"stop-nfs-fs"_s);
-        QCOMPARE(logText(plan.impact().text), u"Stopped without failover: nfs-fs, nfs-ip"_s);
+        QCOMPARE(logText(plan.impact().text), u"Will stop without failover: nfs-fs, nfs-ip"_s);
         QVERIFY(findingText(plan.findings, "impact.unasked").endsWith(u": nfs-ip"));
         QVERIFY(plan.confirmation.stopsService);
     }

@@ -140,7 +140,7 @@ void TstPveHaPlans::maintenanceEndsWhenTheContainerRunsAgain()
     serviceStateChange("pve1", "started", confirmed, "pve1", "ct:100")(pair);
     const ActionPlan plan = planOfPve1(VerbKind::Maintenance, pair);
     QCOMPARE(plan.impact().harm, Harm::Outage);
-    VERIFY_HAS(impactOf(plan), "Restarted on pve2: 100");
+    VERIFY_HAS(impactOf(plan), "Will restart on pve2: 100");
     QList<Change> rounds{enterMaintenance,
                          serviceStateChange("pve1", "relocate", toPve2, "", "ct:100")};
     QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan),
@@ -158,7 +158,7 @@ void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
     serviceStateChange("pve2", "started", R"("running":1,"maintenance_node":"pve1")", "pve2",
                        "ct:100")(pair);
     const ActionPlan plan = planOfPve1(VerbKind::EndMaintenance, pair);
-    VERIFY_HAS(impactOf(plan), "Restarted on pve1: 100");
+    VERIFY_HAS(impactOf(plan), "Will restart on pve1: 100");
     QList<Change> rounds{[](PvePair &now) {
         now.maintenanceOf.clear();
         now.nodeStates[0] = "online";
@@ -345,20 +345,20 @@ void TstPveHaPlans::affinityMovesContainersAlong()
         + PvePair::service("ct:200", "pve1", "started");
     pair.running[0] = "100\n200\n";
     pair.haRules = "resource-affinity: both\n\taffinity positive\n\tresources ct:200,vm:100\n";
-    VERIFY_HAS(impactOf(guestPlan(VerbKind::Migrate, 100, pair)), "Restarted on pve2: 200");
+    VERIFY_HAS(impactOf(guestPlan(VerbKind::Migrate, 100, pair)), "Will restart on pve2: 200");
 }
 
 void TstPveHaPlans::shutdownFollowsTheHaShutdownPolicy_data()
 {
     QTest::addColumn<QByteArray>("reboot");
     QTest::addColumn<QByteArray>("shutdown");
-    const QByteArray frozen = "Down until the node is back: 100";
-    const QByteArray recovered = "Restarted on pve2: 100";
+    const QByteArray frozen = "Will be down until the node is back: 100";
+    const QByteArray recovered = "Will restart on pve2: 100";
     QTest::newRow("conditional") << frozen << recovered;
     QTest::newRow("freeze") << frozen << frozen;
     QTest::newRow("failover") << recovered << recovered;
-    QTest::newRow("migrate") << "Migrated live to pve2"_qba
-                             << "Migrated live to pve2"_qba;
+    QTest::newRow("migrate") << "Will migrate live to pve2"_qba
+                             << "Will migrate live to pve2"_qba;
 }
 
 void TstPveHaPlans::shutdownFollowsTheHaShutdownPolicy()
