@@ -5,24 +5,25 @@
 # demo.sh BIN_FOLDER OUTPUT_FOLDER: shows Binôme at work on the training cluster, without a display.
 # Saves screenshots and the incident report in OUTPUT_FOLDER, and leaves the user's own data alone.
 set -Eeuo pipefail
-bin=${1:?usage: demo.sh BIN_FOLDER OUTPUT_FOLDER}
-output=${2:?usage: demo.sh BIN_FOLDER OUTPUT_FOLDER}
+bin=$(realpath "${1:?usage: demo.sh BIN_FOLDER OUTPUT_FOLDER}")
+output=$(realpath -m "${2:?usage: demo.sh BIN_FOLDER OUTPUT_FOLDER}")
 work=$(mktemp -d)
-profile=$work/lab/profile.json
+cd "$work"
 export BINOME_DATA=$work/data XDG_RUNTIME_DIR=$work QT_QPA_PLATFORM=offscreen
+export QT_LOGGING_RULES=binome.ssh=false # the connection to node2 is expected to fail
 
-lab() { "$bin/binome-lab" "$@" --dir "$work/lab"; }
-watcher=
+lab() { "$bin/binome-lab" "$@" --dir "$work/machines"; }
+background=()
 clean_up()
 {
-    # Ctrl+C has already ended the watcher.
-    if [ -n "$watcher" ] && kill "$watcher" 2>/dev/null; then wait; fi
+    # Ctrl+C has already ended them.
+    if kill "${background[@]}" 2>/dev/null; then wait; fi
     lab down >/dev/null 2>&1 || true
     rm -rf "$work"
 }
 trap clean_up EXIT
 trap 'exit 130' INT TERM HUP
-trap 'echo "demo: failed while $step. See the error above." >&2' ERR
+trap '[ "$BASHPID" != $$ ] || echo "demo: failed while $step. See the error above." >&2' ERR
 
 begin()
 {
@@ -30,19 +31,21 @@ begin()
     printf '\n==> %s\n' "$step"
 }
 
-# ctl COMMAND ARGUMENT...: prints the command as a user would type it, then runs it.
+# ctl ARGUMENT...: prints the command as a user would type it, then runs it.
 ctl()
 {
-    printf '$ binomectl %s lab%s\n' "$1" "${2:+ ${*:2}}"
-    "$bin/binomectl" "$1" "$profile" "${@:2}"
+    printf '$ binomectl %s\n' "$*"
+    "$bin/binomectl" "$@" --lang en
 }
+# The first plan is shown whole. Of the others, this keeps the summary and the result.
+without_steps() { sed -u -E '/^(Steps:|Pre-checks:|  note |  [0-9]+\. |[0-9]+\. |  -- |   )/d'; }
 
-# screenshots PREFIX PAGE,...
+# screenshots PREFIX PAGE,... [LANGUAGE]
 screenshots()
 {
     local picture
-    "$bin/binome" "$profile" --tour "$work/pictures" --pages "$2" >/dev/null
-    for picture in "$work"/pictures/*.png; do mv "$picture" "$output/$1-${picture##*/}"; done
+    "$bin/binome" lab --tour pictures --pages "$2" --lang "${3:-en}" >/dev/null
+    for picture in pictures/*.png; do mv "$picture" "$output/$1-${picture##*/}"; done
 }
 
 # await COMMAND...: repeats the command until it succeeds.
@@ -55,33 +58,64 @@ await()
     done
 }
 lab_reports() { [[ $(lab facts) == *"$1"* ]]; }
+lab_lacks() { ! lab_reports "$1"; }
+incident_has_ended() { [[ $("$bin/binomectl" incidents lab --offline --lang en) != *ongoing* ]]; }
+capture_resync()
+{
+    await lab_reports SyncTarget
+    lab set guest-write-rate 100:64 >/dev/null
+    sleep 12 # lets the curve grow
+    BINOME_DATA=$work/graphs screenshots resync replication
+}
 
 begin "starting the training cluster: two nodes and a quorum server"
 mkdir -p "$output"
-# At real speed, so that the times in the report are true. Shorter delays keep the wait short.
-lab up >/dev/null
+# At real speed, so that the times in the report are true. The prediction reads the shorter token in cluster.conf.
+lab up --boot-time 5 >/dev/null
 lab set token 22000 >/dev/null
-lab set guest-boot-time 3000 >/dev/null
+lab set resync-rate 20480 >/dev/null
 lab set fence-action off >/dev/null
-printf '{"clusters": [{"profile": "lab/profile.json"}], "metrics": {}}' >"$work/watch.json"
-"$bin/binomectl" watch "$work/watch.json" 2>"$work/watch.log" &
-watcher=$!
-ctl status
-screenshots healthy topology,failover,replication
+cp machines/profile.json lab
+printf '{"clusters": [{"profile": "lab"}], "metrics": {}}' >watch.json
+QT_LOGGING_RULES='' "$bin/binomectl" watch watch.json 2>watch.log &
+background+=($!)
+ctl status lab
+screenshots healthy topology,action-sheet,failover,diff
 
 begin "migrating guest 103 from node2 to node1"
-ctl migrate 103 --yes
+ctl migrate lab 103 --yes
 
-begin "cutting the power of node2, and waiting for node1 to fence it and restart guest 102"
-lab power-cut node2 >/dev/null
+begin "changing cluster.conf, so that node1 wins if the nodes fence each other"
+perl -0pe 's/config_version="\K(\d+)/$1 + 1/e; s/<device [^>]*\K(?=\/>)/ delay="15"/' \
+    machines/nodes/node1/etc/pve/cluster.conf >new.conf
+ctl conf diff lab committed new.conf | grep -E '^[-+*$]'
+ctl conf activate lab new.conf --yes --reason demo | without_steps
+
+begin "freezing node2, and waiting for node1 to fence it and restart guest 102"
+lab set guest-write-rate 100:20480 >/dev/null # so that there is something to resync
+lab "do" hang node2 >/dev/null
 await lab_reports "102 running node1"
-await lab_reports "ping 102 answers"
-# The connection to node2 is expected to fail.
-QT_LOGGING_RULES=binome.ssh=false screenshots failed topology,guests,incidents
 
-begin "showing the incident that the watcher recorded"
-ctl incidents show latest
-ctl incidents export latest "$output/incident.pdf"
+begin "powering node2 on, and waiting for the resync"
+# The watcher keeps no graphs, so a second console records them.
+BINOME_DATA=$work/graphs "$bin/binomectl" status lab --watch >/dev/null 2>&1 &
+background+=($!)
+capture_resync &
+background+=($!)
+ctl power lab node2 on --yes 2>&1 | without_steps
+wait $!
+unset 'background[-1]'
+await lab_lacks SyncTarget
+await incident_has_ended
+
+begin "showing the incident that the watcher recorded; the report also has its timeline"
+ctl incidents lab show latest | sed '/^Timeline/,$d; /^$/d'
+ctl incidents lab export latest "$output/incident.pdf" >/dev/null
+screenshots closed incidents
+
+begin "checking that the cluster is healthy again"
+ctl status lab
+screenshots french topology fr
 
 printf '\nThe screenshots and the incident report are in %s:\n' "$output"
-(cd "$output" && printf '    %s\n' *.png incident.pdf)
+(cd "$output" && echo incident.pdf ./*.png | fold -s -w 100)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/app/options.h"
 
-#include "gui/window/panel.h"
+#include "gui/tour/tour.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -42,9 +42,7 @@ QString pagesError(const Options &options)
 {
     if (options.tour.isEmpty())
         return Text::tr("--pages requires --tour.");
-    QStringList known;
-    for (const Panel &page : Panel::all())
-        known << page.id;
+    const QStringList known = Tour::pageNames();
     const auto isKnown = [&known](const QString &page) { return known.contains(page); };
     if (!options.pages.isEmpty() && std::ranges::all_of(options.pages, isKnown))
         return {};

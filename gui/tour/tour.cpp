@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tour/tour.h"
 
-#include "core/clusterconf/recipes.h"
 #include "gui/configuration/confcomparepage.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/configuration/confrecipes.h"
@@ -62,18 +61,6 @@ Subject firstSubjectOnPage(const QString &panel, const ClusterView &view)
     return view.replication.isEmpty() ? Subject() : resourceSubject(view.replication.first().name);
 }
 
-// Creates or removes a cluster.conf draft to compare. Nothing is activated.
-void setDraft(ConfPanel &panel, bool drafted)
-{
-    const auto recipe
-        = Core::Document::fromBytes(panel.text()).and_then([&](const Core::Document &document) {
-              return Core::withFenceDelayOnNode(document, panel.files().node);
-          });
-    if (!drafted && panel.isChanged())
-        panel.setText(panel.files().opened());
-    else if (drafted && recipe)
-        panel.setText(recipe->text);
-}
 } // namespace
 
 Tour::Tour(QString folder, MainWindow &window, Core::Settings &settings, QObject *parent)
@@ -121,10 +108,33 @@ void Tour::captureOnlyPages(const QStringList &pages)
         const OpenCluster *cluster = m_window.clusters().current();
         return !cluster || cluster->view.health.nextFailure.state != Core::VerdictState::Unknown;
     };
+    m_steps << Step{[]() -> QWidget * { return nullptr; }, {}, graded};
     for (const QString &page : pages)
-        addWindow(
-            page, [this, page] { m_window.showPanel(page); }, graded);
+        addPageStep(page);
     next();
+}
+
+QStringList Tour::pageNames()
+{
+    QStringList names;
+    for (const Panel &page : Panel::all())
+        names << page.id;
+    return names << QStringLiteral("action-sheet") << QStringLiteral("diff");
+}
+
+void Tour::addPageStep(const QString &page)
+{
+    if (page == u"diff") {
+        addConfigurationStep({}, 0); // the draft needs the loaded file
+        return addConfigurationStep(page, 2);
+    }
+    const auto show = [this, page] {
+        if (page == u"action-sheet")
+            m_dialog = TourActions::plan(m_window, TourActions::Kind::Typed);
+        else
+            m_window.showPanel(page);
+    };
+    addWindow(page, show, [this] { return !m_window.replication().curves().isLoading(); });
 }
 
 void Tour::addWindow(const QString &name, const std::function<void()> &show,
@@ -192,27 +202,29 @@ void Tour::addWindowSteps()
     });
 }
 
+void Tour::addConfigurationStep(const QString &name, int page)
+{
+    addWindow(
+        name,
+        [this, page] {
+            m_window.showPanel(QStringLiteral("configuration"));
+            TourSamples::setDraft(*m_window.configuration(), page == 2);
+            m_window.configuration()->showPage(page);
+        },
+        [this] {
+            const ConfPanel *panel = m_window.configuration();
+            return panel->isOpen() && panel->isValidated()
+                && !panel->findChild<ConfComparePage *>()->isBusy();
+        });
+}
+
 // The form, the comparison with a draft, the version history and the editor.
 void Tour::addConfigurationSteps()
 {
-    const auto add = [&](const QString &name, int page) {
-        addWindow(
-            name,
-            [this, page] {
-                m_window.showPanel(QStringLiteral("configuration"));
-                setDraft(*m_window.configuration(), page == 2);
-                m_window.configuration()->showPage(page);
-            },
-            [this] {
-                const ConfPanel *panel = m_window.configuration();
-                return panel->isOpen() && panel->isValidated()
-                    && !panel->findChild<ConfComparePage *>()->isBusy();
-            });
-    };
-    add(QStringLiteral("configuration-form"), 1);
-    add(QStringLiteral("configuration-compare"), 2);
-    add(QStringLiteral("configuration-history"), 3);
-    add(QStringLiteral("configuration-text"), 0);
+    addConfigurationStep(QStringLiteral("configuration-form"), 1);
+    addConfigurationStep(QStringLiteral("configuration-compare"), 2);
+    addConfigurationStep(QStringLiteral("configuration-history"), 3);
+    addConfigurationStep(QStringLiteral("configuration-text"), 0);
 }
 
 // The graphs at a short and a long range, and the rate of one resource.
@@ -354,9 +366,10 @@ void Tour::finish(const Step &step, QWidget *widget, int tries)
         const bool waits = step.ready && (tries == 0 || !step.ready()) && tries < maxTourRetries;
         if (waits)
             return finish(step, widget, tries + 1);
-        if (widget && m_plainNames) {
+        const bool saves = widget && !step.name.isEmpty();
+        if (saves && m_plainNames) {
             save(*widget, step.name, 1);
-        } else if (widget) {
+        } else if (saves) {
             const QString name = QStringLiteral("%1-%2x%3@")
                                      .arg(step.name)
                                      .arg(widget->width())

@@ -22,6 +22,7 @@ public:
     void start();
     // Saves only these pages, as PAGE.png, at 1280x800 in the current language and theme.
     void captureOnlyPages(const QStringList &pages);
+    static QStringList pageNames(); // those that captureOnlyPages() accepts
     static QString report(int saved, const QString &folder);
 
 signals:
@@ -36,6 +37,8 @@ private:
         // Returns whether the content has loaded. If unset, the step does not wait.
         std::function<bool()> ready{};
     };
+    void addPageStep(const QString &page);
+    void addConfigurationStep(const QString &name, int page);
     void addWindowSteps();
     void addGraphSteps();
     void addConfigurationSteps();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tour/toursamples.h"
 
+#include "core/clusterconf/recipes.h"
 #include "gui/settings/clusterdialog.h"
 #include "gui/settings/prompts.h"
 
@@ -51,5 +52,17 @@ QWidget *passwordPrompt(QWidget &window)
     question.host = QStringLiteral("192.0.2.11");
     question.user = QStringLiteral("root");
     return new SecretPrompt(question, &window);
+}
+
+void setDraft(ConfPanel &panel, bool drafted)
+{
+    const auto recipe
+        = Core::Document::fromBytes(panel.text()).and_then([&](const Core::Document &document) {
+              return Core::withFenceDelayOnNode(document, panel.files().node);
+          });
+    if (!drafted && panel.isChanged())
+        panel.setText(panel.files().opened());
+    else if (drafted && recipe)
+        panel.setText(recipe->text);
 }
 } // namespace Gui::TourSamples
