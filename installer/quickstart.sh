@@ -6,16 +6,18 @@
 #   installer/quickstart.sh run        build, and open the training cluster; without a display, run a short demo
 #       --optimized                    build faster programs, which takes much longer
 #       --tour                         save a screenshot of every page instead, in build/tour
-#   installer/quickstart.sh test       build, and run all tests
+#   installer/quickstart.sh test       build, and run the short tests, which need no root
+#       --all                          also run the long tests, and those on real Pacemaker and DRBD
 #       --sanitized                    use the address and undefined-behaviour sanitizers, as CI does
 #   installer/quickstart.sh configure  only configure the build for the tests
-#   installer/quickstart.sh build      only build the tests
+#   installer/quickstart.sh build      only build the tests; --short builds only the short ones
 #   installer/quickstart.sh install    only install the missing packages; --ci adds those that CI needs
 # Other options go to CMake. A repeated command continues where the previous one stopped.
 set -Eeuo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 step="reading the command line"
+programs=(binome binome-lab binomectl)
 
 say() { printf '%s\n' "$*"; }
 fail()
@@ -120,19 +122,20 @@ build()
     say "    built in $((SECONDS - since)) s"
 }
 
-# build/release/bin is where earlier versions put the programs. An optimized build replaces these links.
+# Scripts written for earlier versions look for the programs in these folders. An optimized build replaces its links.
 link_programs()
 {
     local program
-    mkdir -p build/release/bin
-    for program; do
-        [ -e "build/release/bin/$program" ] || ln -sf "../../quick/bin/$program" build/release/bin/
+    mkdir -p build/{quick,release}/bin
+    for program in "${programs[@]}"; do
+        ln -sf "../../test/bin/$program" build/quick/bin/
+        [ -e "build/release/bin/$program" ] || ln -sf "../../test/bin/$program" build/release/bin/
     done
 }
 
 run()
 {
-    local preset=quick programs=(binome binome-lab binomectl) tour='' option cmake_options=()
+    local preset=test tour='' option cmake_options=()
     # Once an optimized build exists, it must be kept up to date.
     if [ -f build/release/bin/binome ] && [ ! -L build/release/bin/binome ]; then preset=release; fi
     for option; do
@@ -146,7 +149,7 @@ run()
     install_packages build run
     configure "$preset" "${cmake_options[@]}"
     build "$preset" --target "${programs[@]}"
-    link_programs "${programs[@]}"
+    [ "$preset" != test ] || link_programs
     allow_sshd
     say "    ready after $SECONDS s; the programs are in build/$preset/bin"
     if [ -n "$tour" ]; then
@@ -164,9 +167,12 @@ run()
 # test_steps LAST_STEP OPTION...: configures, builds and tests, as far as LAST_STEP.
 test_steps()
 {
-    local last=$1 preset=test purposes=(build run test) option cmake_options=() status=0
+    local last=$1 preset=test purposes=(build run test) option cmake_options=() status=0 target=all selection=()
+    [ "$last" != test ] || target=short_tests
     for option in "${@:2}"; do
         case $option in
+        --all) target=all ;;
+        --short) target=short_tests ;;
         --sanitized) preset=asan purposes+=(sanitize) ;;
         *) cmake_options+=("$option") ;;
         esac
@@ -175,11 +181,12 @@ test_steps()
     install_packages "${purposes[@]}"
     configure "$preset" "${cmake_options[@]}"
     [ "$last" != configure ] || return 0
-    build "$preset"
+    build "$preset" --target "$target"
     allow_sshd
     [ "$last" != build ] || return 0
-    begin "running all tests"
-    tests/run.sh "$preset" || status=$?
+    [ "$target" = all ] || selection=(--short)
+    begin "running the tests"
+    tests/run.sh "$preset" "${selection[@]}" || status=$?
     [ "$status" != 0 ] || return 0
     # The failures are hard to find in a long log.
     grep -ah -A 4 '^FAIL!' "build/$preset/Testing/first-run.log" | head -n 60 || true

@@ -34,15 +34,18 @@ if(BINOME_SANITIZE)
     set(plain _plain)
 endif()
 
+# The programs that `tests/run.sh --short` needs.
+add_custom_target(short_tests)
+
 # One program per folder, built from every tst_*.cpp in it and below. Each file is its own ctest test, and runs alone
 # with PROGRAM --class TstName.
 # POSIX_ONLY: the classes that need programs that Windows lacks (sh as a node's shell, sshd, lupdate, a TLS server with
 # an embedded key).
 # WAITS: the classes mostly wait for daemons and timers, and use little CPU.
-# LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real cluster, the only ones
-# that tests/run.sh may retry.
+# LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real cluster.
+# LONG: the classes that take more than about 20 seconds. The short tier leaves out these and the live tests.
 function(binome_test_folder folder)
-    cmake_parse_arguments(arg "WAITS" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;ENVIRONMENT;LABELS;POSIX_ONLY" ${ARGN})
+    cmake_parse_arguments(arg "WAITS" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;ENVIRONMENT;LABELS;LONG;POSIX_ONLY" ${ARGN})
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tst_*.cpp)
     if(WIN32 AND arg_POSIX_ONLY)
         list(JOIN arg_POSIX_ONLY "|" names)
@@ -88,7 +91,13 @@ function(binome_test_folder folder)
     foreach(source ${tests})
         get_filename_component(name ${source} NAME_WE)
         add_test(NAME ${folder}.${name} COMMAND ${program} --class ${name})
-        set_tests_properties(${folder}.${name} PROPERTIES LABELS "${arg_LABELS}" PROCESSORS ${slots}
+        set(labels ${arg_LABELS})
+        if(name IN_LIST arg_LONG)
+            list(APPEND labels long)
+        elseif(NOT "live" IN_LIST labels)
+            add_dependencies(short_tests ${program})
+        endif()
+        set_tests_properties(${folder}.${name} PROPERTIES LABELS "${labels}" PROCESSORS ${slots}
             TIMEOUT ${arg_TIMEOUT} ENVIRONMENT "${arg_ENVIRONMENT}")
     endforeach()
 endfunction()

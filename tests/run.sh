@@ -2,11 +2,12 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# usage: tests/run.sh PRESET [CTEST_OPTION...]
+# usage: tests/run.sh PRESET [--short] [CTEST_OPTION...]
 # Runs the tests of a built preset, and ends by listing those that were skipped. With CI=true, a
 # skipped test fails the run. So does a sanitizer's report from any process that a test started.
+# --short leaves out the tests with the label `live` or `long`.
 #
-# Tests with the label `live` depend on daemons and real time, so up to five of them are retried
+# Tests with the label `live` or `smoke` depend on daemons and real time, so up to five are retried
 # once, alone. Any other failure is final, as is a crash. Leaves in build/PRESET/Testing:
 #   first-run.log   the output of every test in the first run
 #   summary.log     the results of the first run, with the output of its failed tests
@@ -15,8 +16,13 @@
 #   sanitizer.PID   the report of a sanitizer
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-preset=${1:?usage: tests/run.sh PRESET [CTEST_OPTION...]}
+preset=${1:?usage: tests/run.sh PRESET [--short] [CTEST_OPTION...]}
 shift
+left_out=
+if [ "${1:-}" = --short ]; then
+    left_out='^(live|long)$'
+    set -- -LE "$left_out" "${@:2}"
+fi
 results=build/$preset/Testing
 log=$results/Temporary/LastTest.log
 failures=$results/Temporary/LastTestsFailed.log
@@ -55,7 +61,7 @@ may_retry()
         printf '==> no retry after a crash\n'
         return 1
     fi
-    live=$(ctest --test-dir "build/$preset" --show-only -L '^live$' | sed -n 's/^ *Test *#[0-9]*: //p')
+    live=$(ctest --test-dir "build/$preset" --show-only -L '^(live|smoke)$' | sed -n 's/^ *Test *#[0-9]*: //p')
     for name; do grep -qxF "$name" <<<"$live" || return 1; done
 }
 
@@ -124,5 +130,9 @@ elif [ "${CI:-}" = true ]; then
     status=1
 else
     printf '==> skipped:\n%s\n' "$skipped"
+fi
+if [ -n "$left_out" ]; then
+    printf '==> %s long or live tests were left out. To run them too, as root: installer/quickstart.sh test --all\n' \
+        "$(ctest --test-dir "build/$preset" --show-only -L "$left_out" 2>/dev/null | sed -n 's/^Total Tests: //p')"
 fi
 exit "$status"

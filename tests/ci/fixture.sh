@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Shared by the tests of the CI scripts. $1 is the source folder.
+# Shared by the tests of the CI scripts and by tests/smoke. $1 is the source folder.
 # shellcheck disable=SC2034 # the tests use these variables
 set -uo pipefail
 source_folder=$1

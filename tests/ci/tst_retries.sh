@@ -25,7 +25,7 @@ stub .ci/tidy 'echo "clang-tidy: required: 7 passed"'
 stub installer/windows/build.sh false
 # shellcheck disable=SC2016 # the stubs expand these
 {
-    stub installer/quickstart.sh '[ "$1" != test ] || tests/run.sh asan'
+    stub installer/quickstart.sh 'case $* in "test --all"*) tests/run.sh asan ;; test*) tests/run.sh asan --short ;; esac'
     stub "$work/good" true
     stub "$work/broken" 'echo run >>"$1.runs"; false'
     stub "$work/flaky" 'echo run >>"$1.runs"; [ "$(wc -l <"$1.runs")" -gt 1 ] || { echo "first failure"; false; }'
@@ -154,9 +154,13 @@ behaviour "a skipped test fails CI"
 suite asan real.a:skipping:live arch.a:good:arch
 expect fails ci
 
-behaviour "the quick run has every test except the live ones"
-suite asan lab.a:broken:live unit.a:good:unit arch.a:good:arch
+behaviour "the quick run has every test except the live and long ones, which it counts"
+suite asan lab.a:broken:live unit.b:broken:unit,long smoke.a:flaky:smoke arch.a:good:arch
 expect passes ci quick
+expect ran asan/smoke.a 2
+expect printed '2 long or live tests were left out.*test --all'
+suite asan unit.b:broken:unit,long arch.a:good:arch
+expect fails ci
 suite asan unit.a:broken:unit arch.a:good:arch
 expect fails ci quick
 

@@ -3,5 +3,5 @@
 if(WIN32) # the training cluster is POSIX only
     return()
 endif()
-binome_test_folder(faults LIBS binome_core binome_labmech${plain} TIMEOUT 1200
+binome_test_folder(faults LIBS binome_core binome_labmech${plain} TIMEOUT 1200 LONG tst_safeguards tst_verbfaults
     SOURCES faultycluster.cpp faultyconsole.cpp labprobes.cpp labscripts.cpp verbcases.cpp ../histories/writebook.cpp)

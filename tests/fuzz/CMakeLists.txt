@@ -7,7 +7,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     set(platform linux)
 endif()
 binome_test_folder(fuzz LIBS binome_ctl SOURCES memory_${platform}.cpp TIMEOUT 900
-    POSIX_ONLY tst_watchmutations)
+    LONG tst_confmutations tst_hugeinput tst_mutations POSIX_ONLY tst_watchmutations)
 if(BINOME_SANITIZE)
     target_compile_definitions(fuzz_tests PRIVATE BINOME_SANITIZED)
 endif()

@@ -4,7 +4,8 @@ if(WIN32) # the training cluster is POSIX only
     return()
 endif()
 # GCC accepts the precompiled header of core only with the definitions of Qt6::Sql.
-binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network Qt6::Sql)
+binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network Qt6::Sql
+    LONG tst_anyorder tst_scenarios)
 if(TARGET labself_tests)
     add_dependencies(labself_tests binome-lab)
     # These run in virtual time, so they are CPU-bound.

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster
+binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster LONG tst_replay
     POSIX_ONLY tst_actionlock tst_actionrunner tst_actionshell tst_actionaudit tst_actiontraces
         tst_binomectl_journal tst_cancelledaction tst_collector tst_command tst_conffiles tst_corosyncscripts tst_discovery tst_drbdscripts
         tst_fencepath tst_fencepathlogins tst_freshsnapshot tst_guestorder tst_harequests tst_hungprobes tst_lostlease

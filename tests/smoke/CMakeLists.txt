@@ -1,0 +1,9 @@
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+if(WIN32) # the training cluster is POSIX only
+    return()
+endif()
+add_test(NAME smoke.tst_actions
+         COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/tst_actions.sh ${CMAKE_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(smoke.tst_actions PROPERTIES LABELS smoke TIMEOUT 600 PROCESSORS ${slots_live})
+add_dependencies(short_tests binome-lab binomectl)
