@@ -3,6 +3,7 @@
 #include "core/incidents/incidentmerge.h"
 
 #include "core/incidents/incidentsummary.h"
+#include "core/incidents/outagemerge.h"
 #include "core/incidents/replicarestarts.h"
 #include "core/model/facts/firstof.h"
 
@@ -19,18 +20,10 @@ namespace
 using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
-constexpr milliseconds observerTimeTolerance = 3s; // allows for polling intervals and clock offsets
-// How far polls of the cluster's status files lag behind the log.
-constexpr milliseconds maxPollLag = 15s;
 constexpr milliseconds lateStartThreshold = 60s;
 constexpr const char *excerptSentence = QT_TRANSLATE_NOOP("Core", "Logged on %1 by %2");
 constexpr const char *excerptsCutSentence
     = QT_TRANSLATE_NOOP("Core", "Further warnings from %1 are not quoted");
-
-milliseconds timeBetween(const QDateTime &a, const QDateTime &b)
-{
-    return milliseconds(std::abs(a.msecsTo(b)));
-}
 
 bool isSameEntry(const TimelineEntry &a, const TimelineEntry &b)
 {
@@ -44,70 +37,6 @@ bool isSameEntry(const TimelineEntry &a, const TimelineEntry &b)
         return false;
     return qstrcmp(a.text.source, b.text.source) == 0
         && std::ranges::equal(a.text.args, b.text.args, sameArgument);
-}
-
-bool isSameOutage(const IncidentOutage &a, const IncidentOutage &b)
-{
-    const auto endsAfter = [](const IncidentOutage &outage, const QDateTime &time) {
-        return !outage.until.isValid() || outage.until > time;
-    };
-    // A poll can show a short outage only after the log has reported its end.
-    const bool startTogether = timeBetween(a.from, b.from) <= observerTimeTolerance;
-    return a.guest == b.guest && (startTogether || (endsAfter(a, b.from) && endsAfter(b, a.from)));
-}
-
-// The start and the end are each taken from the more accurate record.
-void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
-{
-    if (outage.fromBasis == TimeBasis::Inferred && other.from < outage.from) {
-        outage.from = other.from;
-        outage.fromBasis = other.fromBasis;
-        outage.cutOffAt = other.cutOffAt;
-    }
-    const bool hasBetterEnd
-        = outage.untilBasis == TimeBasis::Inferred && other.untilBasis == TimeBasis::Measured;
-    if (other.until.isValid() && (!outage.until.isValid() || hasBetterEnd)) {
-        outage.until = other.until;
-        outage.untilBasis = other.untilBasis;
-    }
-    if (!outage.predicted)
-        outage.predicted = other.predicted;
-    if (!outage.predictedLeast && outage.predicted == other.predicted)
-        outage.predictedLeast = other.predictedLeast;
-    if (!outage.replicaAt.isValid())
-        outage.replicaAt = other.replicaAt;
-}
-
-// The polls can show a restart so late that it no longer overlaps the logged one. An outage that
-// the other record also has is not treated as a duplicate, so that a guest that fails twice keeps
-// both.
-bool isTimeShiftedDuplicate(const IncidentOutage &outage, const IncidentOutage &other,
-                            const QList<IncidentOutage> &others)
-{
-    return outage.guest == other.guest && outage.until.isValid() && other.until.isValid()
-        && timeBetween(outage.until, other.until) <= maxPollLag
-        && std::ranges::none_of(others, std::bind_front(isSameOutage, outage));
-}
-
-void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others)
-{
-    QList<IncidentOutage> unpaired = outages; // each outage can match only one other
-    for (const IncidentOutage &other : others) {
-        IncidentOutage *known = firstOf(outages, [&other](const IncidentOutage &outage) {
-            return isSameOutage(outage, other);
-        });
-        if (known) {
-            completeOutage(*known, other);
-            continue;
-        }
-        const auto copy = std::ranges::find_if(unpaired, [&](const IncidentOutage &outage) {
-            return isTimeShiftedDuplicate(outage, other, others);
-        });
-        if (copy == unpaired.end())
-            outages << other;
-        else
-            unpaired.erase(copy);
-    }
 }
 
 void addAnnotations(IncidentRecord &record, const IncidentRecord &other)

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/incidents/outagemerge.h"
+
+#include "core/model/facts/firstof.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <functional>
+
+namespace Core
+{
+namespace
+{
+bool isSameOutage(const IncidentOutage &a, const IncidentOutage &b)
+{
+    const auto endsAfter = [](const IncidentOutage &outage, const QDateTime &time) {
+        return !outage.until.isValid() || outage.until > time;
+    };
+    // A poll can show a short outage only after the log has reported its end.
+    const bool startTogether = timeBetween(a.from, b.from) <= observerTimeTolerance;
+    return a.guest == b.guest && (startTogether || (endsAfter(a, b.from) && endsAfter(b, a.from)));
+}
+
+// The start and the end are each taken from the more accurate record.
+void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
+{
+    if (outage.fromBasis == TimeBasis::Inferred && other.from < outage.from) {
+        outage.from = other.from;
+        outage.fromBasis = other.fromBasis;
+        outage.cutOffAt = other.cutOffAt;
+    }
+    const bool hasBetterEnd
+        = outage.untilBasis == TimeBasis::Inferred && other.untilBasis == TimeBasis::Measured;
+    if (other.until.isValid() && (!outage.until.isValid() || hasBetterEnd)) {
+        outage.until = other.until;
+        outage.untilBasis = other.untilBasis;
+    }
+    if (!outage.predicted)
+        outage.predicted = other.predicted;
+    if (!outage.predictedLeast && outage.predicted == other.predicted)
+        outage.predictedLeast = other.predictedLeast;
+    if (!outage.replicaAt.isValid())
+        outage.replicaAt = other.replicaAt;
+}
+
+// The polls can show a restart so late that it no longer overlaps the logged one. An outage that
+// the other record also has is not treated as a duplicate, so that a guest that fails twice keeps
+// both.
+bool isTimeShiftedDuplicate(const IncidentOutage &outage, const IncidentOutage &other,
+                            const QList<IncidentOutage> &others)
+{
+    return outage.guest == other.guest && outage.until.isValid() && other.until.isValid()
+        && timeBetween(outage.until, other.until) <= maxPollLag
+        && std::ranges::none_of(others, std::bind_front(isSameOutage, outage));
+}
+} // namespace
+
+std::chrono::milliseconds timeBetween(const QDateTime &a, const QDateTime &b)
+{
+    return std::chrono::milliseconds(std::abs(a.msecsTo(b)));
+}
+
+void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others)
+{
+    QList<IncidentOutage> unpaired = outages; // each outage can match only one other
+    for (const IncidentOutage &other : others) {
+        IncidentOutage *known = firstOf(outages, [&other](const IncidentOutage &outage) {
+            return isSameOutage(outage, other);
+        });
+        if (known) {
+            completeOutage(*known, other);
+            continue;
+        }
+        const auto copy = std::ranges::find_if(unpaired, [&](const IncidentOutage &outage) {
+            return isTimeShiftedDuplicate(outage, other, others);
+        });
+        if (copy == unpaired.end())
+            outages << other;
+        else
+            unpaired.erase(copy);
+    }
+}
+} // namespace Core
