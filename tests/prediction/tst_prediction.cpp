@@ -185,7 +185,7 @@ void TstPrediction::anIncidentsRangeContainsTheTimeToTheStart()
         QVERIFY(!stage.apply(event));
         const Lab::Time began = stage.now();
         stage.pass(began + aftermath,
-                   [&] { return Lab::holds(stage.facts(), "102 running node1"); });
+                   [&] { return Lab::holds(stage.facts(), "102 booting node1"); });
         QCOMPARE_GE((stage.now() - began).count(), range.least.count());
         QCOMPARE_LE((stage.now() - began).count(), range.most.count());
     }

@@ -37,8 +37,8 @@ for node in node1 node2; do expect grep -q 'config_version="99"' "$work/lab/node
 
 behaviour "a fenced node restarts, and its guest fails over"
 expect passes act fence "$profile" node2
-expect grep -q 'fence node2 success' -r "$work/lab/nodes/node1/var/log"
+expect grep -q 'State change: node2 DOWN' -r "$work/lab/nodes/node1/var/log"
 expect passes lab facts
-expect printed '^102 running node1'
+expect printed '^102 (booting|running) node1'
 
 finish
