@@ -12,16 +12,6 @@ namespace Core
 {
 namespace
 {
-bool isSameOutage(const IncidentOutage &a, const IncidentOutage &b)
-{
-    const auto endsAfter = [](const IncidentOutage &outage, const QDateTime &time) {
-        return !outage.until.isValid() || outage.until > time;
-    };
-    // A poll can show a short outage only after the log has reported its end.
-    const bool startTogether = timeBetween(a.from, b.from) <= observerTimeTolerance;
-    return a.guest == b.guest && (startTogether || (endsAfter(a, b.from) && endsAfter(b, a.from)));
-}
-
 // The start and the end are each taken from the more accurate record.
 void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
 {
@@ -59,6 +49,16 @@ bool isTimeShiftedDuplicate(const IncidentOutage &outage, const IncidentOutage &
 std::chrono::milliseconds timeBetween(const QDateTime &a, const QDateTime &b)
 {
     return std::chrono::milliseconds(std::abs(a.msecsTo(b)));
+}
+
+bool isSameOutage(const IncidentOutage &a, const IncidentOutage &b)
+{
+    const auto endsAfter = [](const IncidentOutage &outage, const QDateTime &time) {
+        return !outage.until.isValid() || outage.until > time;
+    };
+    // A poll can show a short outage only after the log has reported its end.
+    const bool startTogether = timeBetween(a.from, b.from) <= observerTimeTolerance;
+    return a.guest == b.guest && (startTogether || (endsAfter(a, b.from) && endsAfter(b, a.from)));
 }
 
 void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others)

@@ -13,5 +13,6 @@ inline constexpr std::chrono::milliseconds observerTimeTolerance = std::chrono::
 inline constexpr std::chrono::milliseconds maxPollLag = std::chrono::seconds(15);
 
 std::chrono::milliseconds timeBetween(const QDateTime &a, const QDateTime &b); // never negative
+bool isSameOutage(const IncidentOutage &a, const IncidentOutage &b);
 void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others);
 } // namespace Core
