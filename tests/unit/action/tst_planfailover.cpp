@@ -121,7 +121,7 @@ private slots:
         QCOMPARE(failoverFollowing(protect, now).state, VerdictState::Ok);
         QVERIFY(!logText(failoverFollowing(protect, now).headline).contains(u"not under HA"));
         QVERIFY(
-            logText(planSummaryOf(planVerb(protect, now), now)).endsWith(u"takes control of 102."));
+            logText(planSummaryOf(planVerb(protect, now), now)).endsWith(u"take control of 102."));
         QCOMPARE(failoverFollowing({.kind = VerbKind::ManageGuest, .vmid = 102}, now).state,
                  VerdictState::Warning);
     }
