@@ -114,7 +114,7 @@ ctl incidents lab export latest "$output/incident.pdf" >/dev/null
 screenshots closed incidents
 
 begin "checking that the cluster is healthy again"
-ctl status lab
+ctl status lab | sed '/^$/d'
 screenshots french topology fr
 
 printf '\nThe screenshots and the incident report are in %s:\n' "$output"
