@@ -22,7 +22,7 @@ token=$((5000 + seed % 3 * 4000)) delay=$((seed * 7 % 31)) failure=power
 customize_machine()
 {
     local edit="s/token: 5000/token: $token/"
-    [ $((seed % 4)) != 0 ] || edit+='; /ring1_addr/d; s/linknumber: 1/linknumber: 0/'
+    [ $((seed % 4)) != 3 ] || edit+='; /ring1_addr/d; s/linknumber: 1/linknumber: 0/'
     install /dev/stdin "$world/$1/root/etc/before-services" <<END
 #!/bin/sh
 mount -t sysfs -o ro sys /sys
