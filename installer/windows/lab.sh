@@ -22,8 +22,9 @@ fail()
     printf 'lab.sh: %s\n' "$*" >&2
     exit 1
 }
-without_ages() { sed -E 's/checked [^;]* ago/checked/' "$1"; }
-windows_status() { "$here/wine.sh" "$windows/binomectl.exe" --lang en status "$folder/profile.json"; }
+# The length of an age decides where its line wraps.
+without_ages() { sed -zE 's/\n +/ /g; s/checked [^;]* ago/checked/' "$1"; }
+windows_status() { "$here/wine.sh" "$windows/binomectl.exe" --lang en status --verbose "$folder/profile.json"; }
 
 if [ -f "$windows" ]; then
     echo "    installing in a new Wine prefix"
@@ -38,7 +39,7 @@ sed -e "s|$work/lab/id_ed25519|$folder/id_ed25519|; s|$work/lab/known_hosts|$fol
     "$work/lab/profile.json" >"$folder/profile.json"
 
 echo "    SSH to three machines and IPMI to two BMCs, compared with Linux"
-"$programs/binomectl" --lang en status "$work/lab/profile.json" >"$work/wanted"
+"$programs/binomectl" --lang en status --verbose "$work/lab/profile.json" >"$work/wanted"
 windows_status | tr -d '\r' >"$work/seen" || true
 diff <(without_ages "$work/wanted") <(without_ages "$work/seen") || fail "the status differs between Windows and Linux"
 grep -q 'power on' "$work/seen" || fail "no BMC was queried"

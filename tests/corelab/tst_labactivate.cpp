@@ -194,7 +194,9 @@ void TstLabActivate::voteTimeoutIsReportedUntilCmanRestarts()
     QVERIFY2(lab.started(), lab.lastOutput().constData());
     QVERIFY(lab.lab({u"do"_s, u"set"_s, u"quorum-dev-poll"_s, u"0"_s}));
     const auto status = [&lab] {
-        return ctl({u"status"_s, lab.folder() + u"/profile.json"_s, u"--lang"_s, u"en"_s}).out;
+        return ctl({u"status"_s, lab.folder() + u"/profile.json"_s, u"--verbose"_s, u"--lang"_s,
+                    u"en"_s})
+            .out;
     };
     QVERIFY(status().contains("quorum_dev_poll is too long"));
     const CtlRun fixed = activate(
