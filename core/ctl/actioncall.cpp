@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
 
-#include "core/action/engine/actionwarnings.h"
 #include "core/action/engine/planqueries.h"
+#include "core/action/run/actionwarnings.h"
 #include "core/action/safety/verbcommand.h"
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"

@@ -20,6 +20,12 @@ QList<Finding> withoutBusyNotes(QList<Finding> findings)
 }
 } // namespace
 
+const Clock &Shell::clock() const
+{
+    static const SystemClock system;
+    return system;
+}
+
 bool ActionPlan::blocked() const
 {
     return firstWith(findings, &Finding::severity, Severity::Blocker);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/clock.h"
 #include "core/base/command.h"
 #include "core/model/facts/bmcorder.h"
 #include "core/model/facts/clustersnapshot.h"
@@ -23,6 +24,8 @@ struct StepProgress {
     Message text; // "12.0 MiB of 64.0 MiB, 3.1 MiB/s"
     std::optional<double> fraction; // 0 to 1; unset if unknown
 };
+
+struct StepInfo;
 
 class Shell // blocking; action threads only
 {
@@ -58,6 +61,13 @@ public:
     // StepInfo::mayBeginEarly allows it. This step is still completed and verified.
     virtual void allowNextStep() { }
     virtual void reportProgress(const StepProgress &progress) = 0; // shown and logged, at 1 Hz
+    virtual void reportFinding(const Finding &) { } // stays visible in the action's result
+    virtual const Clock &clock() const; // the only source of time for a step
+
+    // A nested plan calls these around each of its steps. The first fails if the action was
+    // stopped, or has lost its lease.
+    virtual Expected<void> beginNestedStep(const StepInfo &) { return {}; }
+    virtual void endNestedStep() { }
 };
 
 // The state to which the cluster must return if a step fails. Required for each step of a

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/trainingroot.h"
 
-#include "core/setup/forwardingshell.h"
+#include "core/action/steps/forwardingshell.h"
 
 #include <QRegularExpression>
 

@@ -36,7 +36,8 @@ inline const QList<Arrow> arrows{
     {u"core/action/safety"_s, {u"core/action/drbd"_s}},
     {u"core/action/splitbrain"_s, {u"core/action/safety"_s}},
     {u"core/action/guest"_s, {u"core/action/steps"_s, u"core/action/safety/startguard.h"_s}},
-    {u"core/action/node"_s, {u"core/action/safety"_s}},
+    {u"core/action/run"_s, {u"core/action/safety"_s, u"core/action/verbs"_s}},
+    {u"core/action/node"_s, {u"core/action/run"_s}},
     // One complete cluster stack.
     {u"core/stack/pve3"_s,
      {u"core/stack/stack.h"_s, u"core/action/configuration"_s, u"core/action/guest"_s,
@@ -54,7 +55,7 @@ inline const QList<Arrow> arrows{
      {u"core/stack/stacks.h"_s, u"core/provider"_s, u"core/transport"_s, u"core/bmc"_s,
       u"core/store"_s}},
     {u"core/action/verbs"_s, {u"core/action/drbd"_s, u"core/action/steps"_s}},
-    {u"core/action/engine"_s, {u"core/action/safety"_s, u"core/action/verbs"_s}},
+    {u"core/action/engine"_s, {u"core/action/run"_s}},
     // A profile stores the role that the engine enforces.
     {u"core/config"_s, {u"core/base"_s, u"core/plan/userrole.h"_s}},
     // Interactive access to a machine: terminal, consoles, web pages.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/fakecluster/fakeshell.h"
 
+#include "tests/fakecluster/shellenvironment.h"
 #include "tests/fakecluster/typedcommand.h"
 
 #include <algorithm>
@@ -376,20 +377,11 @@ void FakeShell::guest(const NodeName &on, const Command &command)
     }
 }
 
-FakeRun runPlan(const ActionPlan &plan, FakeShell &shell, int cancelAt)
+FakeRun runPlan(const ActionPlan &plan, FakeShell &shell)
 {
-    bool committed = false;
-    for (int i = 0; i < int(plan.steps.size()); ++i) {
-        const Step &step = plan.steps[size_t(i)];
-        if (i == cancelAt && !committed)
-            return {i, Error{ErrorKind::Cancelled, {}, {}}};
-        committed = committed || step.info.pointOfNoReturn;
-        for (const auto &part : {step.execute, step.verify}) {
-            const Expected<void> done = part(shell);
-            if (!done)
-                return {i, done.error()};
-        }
-    }
-    return {int(plan.steps.size()), {}};
+    const Outcome outcome = ShellEnvironment(shell).runSteps(plan);
+    if (outcome.kind == OutcomeKind::Done)
+        return {int(plan.steps.size()), {}};
+    return {outcome.step, outcome.error.value()};
 }
 } // namespace Testing

@@ -75,12 +75,11 @@ private:
     int m_slept = 0;
 };
 
-// The result of a plan whose steps were executed and verified in order, as the runner does.
+// The result of the engine's step loop. The end state of the cluster is not checked.
 struct FakeRun {
     int step = -1; // index of the step that ended the run; the step count if all were verified
     std::optional<Core::Error> error;
     bool done() const { return !error; }
 };
-// If `cancelAt` is a step before the point of no return, the plan is cancelled before that step.
-FakeRun runPlan(const Core::ActionPlan &plan, FakeShell &shell, int cancelAt = -1);
+FakeRun runPlan(const Core::ActionPlan &plan, FakeShell &shell);
 } // namespace Testing

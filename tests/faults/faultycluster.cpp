@@ -17,7 +17,7 @@ Lab::World seededWorld(quint64 seed)
 {
     Lab::World world = Lab::healthyWorld("127.99.1");
     world.chance = Lab::Chance(seed);
-    world.wallStart = 1'400'000'000;
+    world.wallStart = Testing::VirtualClock::epoch;
     return world;
 }
 

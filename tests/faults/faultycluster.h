@@ -4,6 +4,7 @@
 
 #include "core/base/command.h"
 #include "mechanisms/virtualfence.h"
+#include "tests/fakecluster/shellenvironment.h"
 #include "tests/faults/labprobes.h"
 #include "tests/histories/writebook.h"
 
@@ -24,6 +25,7 @@ public:
                                            const std::function<void()> &meanwhile);
 
     Lab::Time now() { return m_simulation.queue().now(); }
+    const Core::Clock &clock() const { return m_clock; }
     const Lab::World &world() const { return m_simulation.world(); }
     Lab::Simulation &simulation() { return m_simulation; }
     Core::SnapshotPtr snapshot() { return m_probes.poll(); }
@@ -34,6 +36,7 @@ public:
 private:
     Lab::VirtualFence m_fence;
     Lab::Simulation m_simulation;
+    Testing::VirtualClock m_clock{[this] { return now(); }};
     LabProbes m_probes;
     Histories::WriteBook m_writes;
     std::set<int> m_ranTwice;

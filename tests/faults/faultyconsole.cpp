@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/faultyconsole.h"
 
-#include "core/action/safety/safestate.h"
-#include "core/action/safety/startguard.h"
-#include "core/action/verbs/endstatecheck.h"
+#include "core/model/facts/firstof.h"
 
 namespace Faults
 {
@@ -19,80 +17,52 @@ tl::unexpected<Error> connectionLost()
 }
 } // namespace
 
+bool ActionResult::reportsSafeState() const
+{
+    return firstWith(notes, &Finding::id, QStringLiteral("action.safeState")) != nullptr;
+}
+
 QString ActionResult::text() const
 {
     QStringList lines{outcome.error ? logText(outcome.error->what) : QString()};
-    for (const std::optional<Finding> &note : {safeState, guestsDown}) {
-        if (note)
-            lines << logText(note->text);
-    }
+    for (const Finding &note : notes)
+        lines << logText(note.text);
     return lines.join(QStringLiteral(" | "));
 }
 
 FaultyConsole::FaultyConsole(FaultyCluster &cluster, Fault fault)
-    : m_cluster(cluster), m_fault(std::move(fault))
+    : ShellEnvironment(static_cast<Shell &>(*this)), m_cluster(cluster), m_fault(std::move(fault))
 {
 }
 
 ActionResult FaultyConsole::runPlan(const ActionPlan &plan)
 {
-    const SnapshotPtr before = freshSnapshot();
-    Outcome outcome{OutcomeKind::Done};
-    bool committed = false;
-    for (int index = 0; index < int(plan.steps.size()) && !m_killed; ++index) {
-        const Step &step = plan.steps[size_t(index)];
-        if (outcome.kind == OutcomeKind::Done) {
-            committed = committed || step.info.pointOfNoReturn;
-            outcome = runStep(step, index);
-        } else if (committed && step.info.isRecoveryStep) {
-            runStep(step, index);
-        }
-        injectFault();
-    }
-    if (m_killed)
-        return {{OutcomeKind::Unknown, outcome.step}};
-    begin(endStateTimeout);
-    if (outcome.kind == OutcomeKind::Done) {
-        const Expected<void> reached = awaitEndState(*this, predictEndState(plan, *before));
-        if (reached)
-            return {outcome};
-        outcome = {OutcomeKind::NotConfirmed, -1, reached.error()};
-    }
-    ActionResult result{outcome};
-    if (outcome.step >= 0)
-        result.safeState = enterSafeState(*this, plan.steps[size_t(outcome.step)], Recovery::Run);
-    result.guestsDown = reportGuestsDown(*before, *freshSnapshot());
-    return result;
+    const Outcome outcome = Core::runPlan({plan, freshSnapshot()}, *this, cancellation);
+    injectFault();
+    if (cancellation.abandoned())
+        return {{OutcomeKind::Unknown, m_fault.step}};
+    return {outcome, notes};
 }
 
-Outcome FaultyConsole::runStep(const Step &step, int index)
+Expected<void> FaultyConsole::stepBegan(int index, const StepInfo & /*step*/)
 {
-    m_faultIsDue = index == m_fault.step;
+    if (cancellation.abandoned())
+        return connectionLost();
+    m_faultIsDue = m_faultIsDue || index == m_fault.step;
+    m_shellsOfStep = 0;
     if (!m_fault.midway)
         injectFault();
-    begin(60s);
-    if (const Expected<void> safe = checkGuestStarts(*this, step.info); !safe)
-        return {OutcomeKind::Failed, index, safe.error()};
-    begin(step.info.timeout);
-    if (const Expected<void> done = step.execute(*this); !done) {
-        const bool replyLost = m_sent && step.info.effect.kind != EffectKind::Check
-            && (done.error().kind == ErrorKind::Unreachable
-                || done.error().kind == ErrorKind::Timeout);
-        if (!replyLost)
-            return {OutcomeKind::Failed, index, done.error()};
-    }
-    injectFault();
-    begin(step.info.timeout);
-    if (const Expected<void> seen = step.verify(*this); !seen)
-        return {OutcomeKind::NotConfirmed, index, seen.error()};
-    return {OutcomeKind::Done, index};
+    return {};
 }
 
-void FaultyConsole::begin(Lab::Time allowed)
+std::unique_ptr<Shell> FaultyConsole::openShell(const ShellRequest &request)
 {
+    if (++m_shellsOfStep > 2) // after the start guard and the execution
+        injectFault();
     m_began = m_cluster.now();
-    m_deadline = m_began + std::min<Lab::Time>(allowed, 1h);
+    m_deadline = m_began + std::min<Lab::Time>(request.limit, 1h);
     m_sent = false;
+    return ShellEnvironment::openShell(request);
 }
 
 void FaultyConsole::injectFault()
@@ -100,13 +70,14 @@ void FaultyConsole::injectFault()
     if (!std::exchange(m_faultIsDue, false))
         return;
     m_nextCommandFails = m_fault.kind == FaultKind::FailingCommand;
-    m_killed = m_fault.kind == FaultKind::KilledConsole;
+    if (m_fault.kind == FaultKind::KilledConsole)
+        cancellation.abandon();
     m_cluster.play(m_fault.events); // refused if it cannot happen now, such as a write while off
 }
 
 Expected<CommandOutput> FaultyConsole::run(const NodeName &on, const Command &command)
 {
-    if (m_killed || !isReachable(m_cluster.world(), nodeNumber(on)))
+    if (cancellation.abandoned() || !isReachable(m_cluster.world(), nodeNumber(on)))
         return connectionLost();
     m_sent = true;
     if (std::exchange(m_nextCommandFails, false))
@@ -116,10 +87,10 @@ Expected<CommandOutput> FaultyConsole::run(const NodeName &on, const Command &co
     return connectionLost();
 }
 
-// The product's polling backoff uses the real clock, which does not advance here.
+// A long wait is polled less often than requested, to keep the tests fast.
 bool FaultyConsole::sleepFor(std::chrono::milliseconds time)
 {
-    if (m_killed || m_cluster.now() >= m_deadline)
+    if (cancellation.abandoned() || m_cluster.now() >= m_deadline)
         return false;
     m_cluster.pass(std::max(time, (m_cluster.now() - m_began) / 2));
     return true;
@@ -132,7 +103,7 @@ Expected<PowerState> FaultyConsole::power(const BmcRoute &of)
     const bool hasPath = of.through.isEmpty()
         || (isReachable(world, nodeNumber(of.through))
             && Lab::bmcPath(world, nodeNumber(of.through), node.id));
-    if (m_killed || !node.bmc.powered || !hasPath)
+    if (cancellation.abandoned() || !node.bmc.powered || !hasPath)
         return connectionLost();
     return node.stage == Lab::Stage::Off ? PowerState::Off : PowerState::On;
 }

@@ -4,6 +4,7 @@
 
 #include "core/plan/plan.h"
 #include "core/store/outcome.h"
+#include "tests/fakecluster/shellenvironment.h"
 #include "tests/faults/faultycluster.h"
 
 namespace Faults
@@ -19,13 +20,14 @@ struct Fault {
 
 struct ActionResult {
     Core::Outcome outcome;
-    std::optional<Core::Finding> safeState = {};
-    std::optional<Core::Finding> guestsDown = {};
+    QList<Core::Finding> notes = {};
+
+    bool reportsSafeState() const;
     QString text() const; // all text shown to the user
 };
 
-// Runs one plan with one fault, in the order of Core::ActionWork but in virtual time.
-class FaultyConsole : public Core::Shell
+// The engine's environment for one plan with one fault, in virtual time.
+class FaultyConsole : public Core::Shell, private Testing::ShellEnvironment
 {
 public:
     explicit FaultyConsole(FaultyCluster &cluster, Fault fault = {});
@@ -39,13 +41,16 @@ public:
     Core::Expected<void> order(const Core::BmcRoute &of, Core::BmcOperation order) override;
     Core::SnapshotPtr freshSnapshot() override { return m_cluster.snapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override;
+    const Core::Clock &clock() const override { return m_cluster.clock(); }
+    void reportFinding(const Core::Finding &finding) override { note(finding); }
     void reportProgress(const Core::StepProgress &) override { }
 
 private:
-    Core::Outcome runStep(const Core::Step &step, int index);
+    std::unique_ptr<Core::Shell> openShell(const Core::ShellRequest &request) override;
+    Core::Expected<void> stepBegan(int index, const Core::StepInfo &step) override;
+
     Core::Expected<void> sendToBmc(const Core::BmcRoute &of,
                                    const std::function<void(int node)> &command);
-    void begin(Lab::Time allowed);
     void injectFault();
 
     FaultyCluster &m_cluster;
@@ -54,7 +59,7 @@ private:
     Lab::Time m_deadline{0};
     bool m_faultIsDue = false;
     bool m_nextCommandFails = false;
-    bool m_killed = false;
     bool m_sent = false;
+    int m_shellsOfStep = 0;
 };
 } // namespace Faults

@@ -107,7 +107,7 @@ private:
         const SafeState declared = m_plan.steps[size_t(m_result.outcome.step)].info.safeState;
         if (!declared.verb || isSafe(*declared.verb))
             return;
-        if (m_result.safeState && m_result.safeState->severity == Severity::Note)
+        if (m_result.reportsSafeState())
             m_problems << u"the safe state is reported, but does not hold"_s;
         const SafeState advice = adaptSafeState(declared, *m_cluster.snapshot());
         const ActionPlan remedy = planOn(m_cluster, *advice.verb);

@@ -25,58 +25,42 @@ tl::unexpected<Error> connectionLost()
     return failure(ErrorKind::Unreachable, message("the connection was lost"));
 }
 
-bool leavesOutcomeUnknown(const Error &error)
-{
-    return error.kind == ErrorKind::Unreachable || error.kind == ErrorKind::Timeout
-        || error.kind == ErrorKind::Cancelled;
-}
 } // namespace
 
 Outcome VirtualConsole::runPlan(const ActionPlan &plan)
 {
+    const FreshPlan fresh{plan, freshSnapshot()};
     m_cluster.setActionRunning(true);
-    Outcome outcome{OutcomeKind::Done, -1, {}};
-    bool committed = false;
-    for (int index = 0; index < int(plan.steps.size()) && !m_killed; ++index) {
-        const Step &step = plan.steps[size_t(index)];
-        if (outcome.kind == OutcomeKind::Done) {
-            committed = committed || step.info.pointOfNoReturn;
-            outcome = runStep(step, index);
-        } else if (committed && step.info.isRecoveryStep) {
-            runStep(step, index);
-        }
-    }
+    Outcome outcome = Core::runPlan(fresh, *this, cancellation);
     m_cluster.setActionRunning(false);
-    return m_killed ? Outcome{OutcomeKind::Unknown, outcome.step, {}} : outcome;
+    return outcome;
 }
 
-void VirtualConsole::begin(const StepInfo &step)
+std::unique_ptr<Shell> VirtualConsole::openShell(const ShellRequest &request)
 {
     m_began = m_cluster.now();
-    m_deadline = m_began + std::min(double(step.timeout.count()), longestWait);
+    m_deadline = m_began + std::min(double(request.limit.count()) / 1000, longestWait);
     m_sent = false;
+    return ShellEnvironment::openShell(request);
 }
 
-Outcome VirtualConsole::runStep(const Step &step, int index)
+Expected<void> VirtualConsole::stepBegan(int index, const StepInfo &step)
 {
+    if (cancellation.abandoned())
+        return connectionLost();
     if (beforeStep)
-        beforeStep(index, step.info);
-    begin(step.info);
-    const Expected<void> executed = step.execute(*this);
-    if (!executed && (!m_sent || !leavesOutcomeUnknown(executed.error())))
-        return {OutcomeKind::Failed, index, executed.error()};
-    begin(step.info);
-    if (const Expected<void> verified = step.verify(*this); !verified)
-        return {OutcomeKind::NotConfirmed, index, verified.error()};
-    return {OutcomeKind::Done, index, {}};
+        beforeStep(index, step);
+    return {};
 }
 
 Expected<CommandOutput> VirtualConsole::run(const NodeName &on, const Command &command)
 {
     const Command typed = Testing::typed(command);
-    const CommandFault commandFault = m_killed ? CommandFault::Killed : beforeCommand(typed);
-    m_killed = commandFault == CommandFault::Killed;
-    if (m_killed || commandFault == CommandFault::NotSent
+    const CommandFault commandFault
+        = cancellation.abandoned() ? CommandFault::Killed : beforeCommand(typed);
+    if (commandFault == CommandFault::Killed)
+        cancellation.abandon();
+    if (cancellation.abandoned() || commandFault == CommandFault::NotSent
         || !m_cluster.world().node(nodeNumber(on)).running())
         return connectionLost();
     m_sent = true;
@@ -91,10 +75,10 @@ Expected<CommandOutput> VirtualConsole::run(const NodeName &on, const Command &c
     return output;
 }
 
-// Core's polling backoff uses the real clock, which does not advance here.
+// A long wait is polled less often than requested, to keep the histories fast.
 bool VirtualConsole::sleepFor(std::chrono::milliseconds time)
 {
-    if (m_killed || m_cluster.now() >= m_deadline)
+    if (cancellation.abandoned() || m_cluster.now() >= m_deadline)
         return false;
     m_cluster.pass(std::max(double(time.count()) / 1000, (m_cluster.now() - m_began) / 2));
     afterChange();

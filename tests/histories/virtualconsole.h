@@ -4,6 +4,7 @@
 
 #include "core/plan/plan.h"
 #include "core/store/outcome.h"
+#include "tests/fakecluster/shellenvironment.h"
 #include "tests/histories/virtualcluster.h"
 
 #include <chrono>
@@ -20,12 +21,15 @@ enum class CommandFault : std::uint8_t {
     Killed, // the console's process ends before the command
 };
 
-// Runs one plan by the rules of Core::ActionWork, on one thread and in virtual time. It keeps no
-// state afterwards, so each action in a history behaves as if run from another console.
-class VirtualConsole : public Core::Shell
+// The engine's environment for one plan, in virtual time. It keeps no state afterwards, so each
+// action in a history behaves as if run from another console.
+class VirtualConsole : public Core::Shell, private Testing::ShellEnvironment
 {
 public:
-    explicit VirtualConsole(VirtualCluster &cluster) : m_cluster(cluster) { }
+    explicit VirtualConsole(VirtualCluster &cluster)
+        : ShellEnvironment(static_cast<Shell &>(*this)), m_cluster(cluster)
+    {
+    }
 
     Core::Outcome runPlan(const Core::ActionPlan &plan);
 
@@ -43,16 +47,18 @@ public:
     Core::Expected<void> order(const Core::BmcRoute &, Core::BmcOperation) override;
     Core::SnapshotPtr freshSnapshot() override { return m_cluster.snapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override;
+    const Core::Clock &clock() const override { return m_clock; }
     void reportProgress(const Core::StepProgress &) override { }
 
 private:
-    Core::Outcome runStep(const Core::Step &step, int index);
-    void begin(const Core::StepInfo &step);
+    std::unique_ptr<Core::Shell> openShell(const Core::ShellRequest &request) override;
+    Core::Expected<void> stepBegan(int index, const Core::StepInfo &step) override;
 
     VirtualCluster &m_cluster;
     double m_began = 0; // seconds of virtual time
     double m_deadline = 0;
     bool m_sent = false;
-    bool m_killed = false;
+    Testing::VirtualClock m_clock{
+        [this] { return std::chrono::milliseconds(qint64(1000 * m_cluster.now())); }};
 };
 } // namespace Histories

@@ -4,6 +4,7 @@
 
 #include "core/stack/corosync/updaterecord.h"
 #include "core/stack/corosync/updatescripts.h"
+#include "tests/fakecluster/shellenvironment.h"
 #include "tests/unit/pvepair.h"
 
 // A Proxmox VE pair that reacts to the commands of a rolling update. VM 100 is at home on pve1, and
@@ -48,12 +49,8 @@ public:
     {
         if (approved.blocked())
             return QString::fromUtf8(PvePair::planSummaryText(approved));
-        for (const Core::Step &step : approved.steps) {
-            const auto done = step.execute(*this).and_then([&] { return step.verify(*this); });
-            if (!done)
-                return Core::logText(done.error().what);
-        }
-        return {};
+        const Core::Outcome outcome = ShellEnvironment(*this).runSteps(approved);
+        return outcome.error ? Core::logText(outcome.error->what) : QString();
     }
 
     Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,

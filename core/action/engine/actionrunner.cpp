@@ -72,7 +72,8 @@ void ActionRun::cancel()
 bool ActionRun::recallable() const
 {
     return !m_outcome && m_step >= 0 && m_step < int(m_plan.steps.size())
-        && !m_plan.steps[size_t(m_step)].info.abortCommand.isEmpty()
+        && (!m_plan.steps[size_t(m_step)].info.abortCommand.isEmpty()
+            || m_cancellation->isNestedStepAbortable())
         && !m_cancellation->isStepAbortRequested(m_step);
 }
 

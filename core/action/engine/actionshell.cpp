@@ -3,6 +3,7 @@
 #include "core/action/engine/actionshell.h"
 
 #include "core/action/engine/awaited.h"
+#include "core/action/run/environment.h"
 #include "core/base/dispatch.h"
 #include "core/base/log.h"
 #include "core/base/whendone.h"
@@ -319,7 +320,7 @@ SnapshotPtr ActionShell::awaitSnapshot(QFuture<SnapshotPtr> (*ask)(ActionReach &
         return *seen;
     static_cast<void>(stopOrTimeoutError());
     m_snapshotFailed = true;
-    return std::make_shared<const ClusterSnapshot>();
+    return missingSnapshot();
 }
 
 bool ActionShell::sleepFor(milliseconds time)
@@ -333,10 +334,23 @@ bool ActionShell::sleepFor(milliseconds time)
     return wake <= m_deadline;
 }
 
-void ActionShell::allowNextStep()
+Expected<void> ActionShell::beginNestedStep(const StepInfo &step)
 {
-    if (m_callbacks.allowNextStep)
-        m_callbacks.allowNextStep();
+    if (m_stop.stop_requested())
+        return tl::unexpected(stopOrTimeoutError());
+    return m_callbacks.nestedStepBegins ? m_callbacks.nestedStepBegins(step) : Expected<void>();
+}
+
+void ActionShell::endNestedStep()
+{
+    if (m_callbacks.nestedStepEnded)
+        m_callbacks.nestedStepEnded();
+}
+
+void ActionShell::reportFinding(const Finding &finding)
+{
+    if (m_callbacks.found)
+        m_callbacks.found(finding);
 }
 
 void ActionShell::reportProgress(const StepProgress &progress)

@@ -31,11 +31,13 @@ public:
         // destroyed.
         std::function<void(const QString &)> printed;
         std::function<bool()> isAbortRequested = {}; // polled on the action's thread
-        std::function<void()> allowNextStep = {}; // on the action's thread, possibly more than once
         std::stop_token closed = {}; // the cluster is being closed; do not wait
         // Called on the action's thread before each command or BMC request. On error, nothing is
         // sent.
         std::function<Expected<void>()> maySend = {};
+        std::function<void(const Finding &)> found = {};
+        std::function<Expected<void>(const StepInfo &)> nestedStepBegins = {};
+        std::function<void()> nestedStepEnded = {};
     };
     // `main` is an object in the main thread that outlives the shell.
     ActionShell(QObject &main, ActionReach &reach, std::stop_token stop, Callbacks callbacks);
@@ -60,7 +62,7 @@ public:
     Expected<PowerState> power(const BmcRoute &of) override;
     Expected<void> setPower(const BmcRoute &of, PowerState targetState) override;
     Expected<void> order(const BmcRoute &of, BmcOperation order) override;
-    // Returns an empty snapshot, in which everything is unknown, after a stop or a timeout.
+    // Returns missingSnapshot() after a stop or a timeout.
     SnapshotPtr freshSnapshot() override;
     SnapshotPtr latestSnapshot() override;
     // Also returns false when the deadline passes.
@@ -69,7 +71,9 @@ public:
     {
         return m_callbacks.isAbortRequested && m_callbacks.isAbortRequested();
     }
-    void allowNextStep() override;
+    Expected<void> beginNestedStep(const StepInfo &step) override;
+    void endNestedStep() override;
+    void reportFinding(const Finding &finding) override;
     void reportProgress(const StepProgress &progress) override;
 
 private:

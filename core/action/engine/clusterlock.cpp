@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/clusterlock.h"
 
-#include "core/action/engine/actionwarnings.h"
 #include "core/action/engine/awaited.h"
+#include "core/action/run/actionwarnings.h"
 #include "core/base/lockfile.h"
 #include "core/base/whendone.h"
 

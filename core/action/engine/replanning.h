@@ -3,15 +3,10 @@
 #pragma once
 
 #include "core/action/engine/actionshell.h"
+#include "core/action/run/runplan.h"
 
 namespace Core
 {
-constexpr std::chrono::seconds planningTimeout{60}; // a hung machine is detected within this time
-
-struct FreshPlan {
-    ActionPlan plan;
-    SnapshotPtr snapshot;
-};
 
 // Plans the request again on a fresh snapshot, and runs the plan's queries. Fails with Timeout if
 // the snapshot or a query came too late to compare the plan with `shown`.

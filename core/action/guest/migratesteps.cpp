@@ -130,20 +130,17 @@ Expected<void> migrate(Shell &shell, const Move &move)
 {
     MigrationWatch watch;
     bool recalled = false;
-    const auto now = [] {
-        return std::chrono::duration_cast<MigrationWatch::Time>(
-            std::chrono::steady_clock::now().time_since_epoch());
-    };
     // The source runs the task detached, and we follow its log as it grows.
     const NodeTask task{move.source, move.vmid, migrationCommand(move), move.target,
                         QStringLiteral("qmigrate")};
     const auto onLogOutput = [&](const QByteArray &bytes) {
-        if (const std::optional<StepProgress> progress = watch.take(bytes, now()))
+        if (const std::optional<StepProgress> progress = watch.take(bytes, shell.clock().elapsed()))
             shell.reportProgress(*progress);
         if (watch.arrived())
             shell.allowNextStep(); // the link is free during the cleanup
         // There is nothing to cancel until QEMU starts copying.
-        if (recalled || move.manager || !watch.copying(now()) || !shell.isAbortRequested())
+        if (recalled || move.manager || !watch.copying(shell.clock().elapsed())
+            || !shell.isAbortRequested())
             return;
         // The reply is only logged, since it does not prove the cancellation. The command is sent
         // again only if the connection was down.

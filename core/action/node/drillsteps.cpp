@@ -72,9 +72,9 @@ Step findGuestsStep(const TestPtr &test)
 
 // Plans the drill again right before the command is sent. The measurement starts from that
 // snapshot.
-Condition drillStillSafeCondition(const TestPtr &test)
+Condition drillStillSafeCondition(const TestPtr &test, const Clock &clock)
 {
-    return [test](const ClusterSnapshot &now) -> Expected<void> {
+    return [test, &clock](const ClusterSnapshot &now) -> Expected<void> {
         const ActionPlan again = planNodeDrill(test->methodOf, test->verb, now);
         if (again.blocked())
             return failure(ErrorKind::Refused, again.findings.constFirst().text);
@@ -85,7 +85,7 @@ Condition drillStillSafeCondition(const TestPtr &test)
                     Message::tr("“%1” would interrupt %2, which the plan did not predict",
                                 {MessageList{again.title}, guest->name}));
         }
-        test->drill.emplace(predictionOf(test->verb, now), now, SystemClock().now());
+        test->drill.emplace(predictionOf(test->verb, now), now, clock.now());
         return {};
     };
 }
@@ -157,13 +157,13 @@ Step triggerFailureStep(const TestPtr &test)
         step.info.title = Message::tr("Repeat the pre-checks and power off %1", node);
     }
     step.info.timeout = lossDetectionTimeout;
-    step.execute = [test, isSafe = drillStillSafeCondition(test)](Shell &shell) {
-        return triggerFailure(shell, *test, isSafe);
+    step.execute = [test](Shell &shell) {
+        return triggerFailure(shell, *test, drillStillSafeCondition(test, shell.clock()));
     };
     step.verify = [test](Shell &shell) {
-        return awaitCondition(shell, [&test](const ClusterSnapshot &now) {
+        return awaitCondition(shell, [&](const ClusterSnapshot &now) {
             if (test->drill) // a node that boots quickly may not be seen as unreachable later
-                test->drill->record(now, SystemClock().now());
+                test->drill->record(now, shell.clock().now());
             return memberLeftCondition(test->survivor, test->victim)(now);
         });
     };
@@ -228,7 +228,7 @@ Expected<void> followFailover(Shell &shell, Test &test)
     QDateTime tookOver;
     for (;;) {
         const SnapshotPtr now = shell.latestSnapshot();
-        const QDateTime at = SystemClock().now();
+        const QDateTime at = shell.clock().now();
         test.drill->record(*now, at);
         const Expected<void> seen = checkFailoverComplete(test, *now);
         // Report each message only once, because it is logged.

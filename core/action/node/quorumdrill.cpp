@@ -6,7 +6,6 @@
 #include "core/action/node/drillsteps.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
-#include "core/base/clock.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/prediction/drill.h"
@@ -60,7 +59,7 @@ Expected<void> watchWithoutVote(Shell &shell, Drill &drill)
 {
     for (int polls = 0;;) {
         const SnapshotPtr now = shell.freshSnapshot();
-        drill.record(*now, SystemClock().now());
+        drill.record(*now, shell.clock().now());
         for (const NodeName &node : nodesOf(*now)) {
             if (!isQuorateMemberNode(node, *now))
                 return conditionNotMetError(
@@ -78,7 +77,7 @@ Step disconnectQuorumServerStep(const QuorumCut &method, const Verb &verb, const
     const Command cut = method.cut;
     const auto execute = [=](Shell &shell) {
         const SnapshotPtr now = shell.latestSnapshot();
-        drill->emplace(predictionOf(verb, *now), *now, SystemClock().now());
+        drill->emplace(predictionOf(verb, *now), *now, shell.clock().now());
         return executeOnBothNodes(shell, cut);
     };
     const auto verify = [drill](Shell &shell) {
@@ -109,7 +108,7 @@ Step quorumResultStep(const SharedDrill &drill)
     return watchStep({.title = Message::tr("Compare the result with the prediction"),
                       .preview = u"binomectl status"_s},
                      [drill](Shell &shell) {
-                         drill->value().record(*shell.freshSnapshot(), SystemClock().now());
+                         drill->value().record(*shell.freshSnapshot(), shell.clock().now());
                          shell.reportProgress({drillResultText(drill->value()), 1.0});
                          return Expected<void>();
                      });

@@ -11,7 +11,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-using Clock = std::chrono::steady_clock;
 constexpr auto replicationConnectTimeout
     = 15min; // includes the node's boot, which waits for its peer
 constexpr auto resyncFollowTime = 2min;
@@ -54,7 +53,7 @@ Copies replicationSummaryOn(const NodeName &survivor, const ClusterSnapshot &now
 
 Expected<void> followResync(Shell &shell, const NodeName &survivor)
 {
-    std::optional<Clock::time_point> since; // when all resources became connected
+    std::optional<std::chrono::milliseconds> since; // when all resources became connected
     for (SnapshotPtr now = shell.freshSnapshot();; now = shell.latestSnapshot()) {
         const Copies copies = replicationSummaryOn(survivor, *now);
         if (copies.alone)
@@ -62,10 +61,11 @@ Expected<void> followResync(Shell &shell, const NodeName &survivor)
         if (copies.apart.isEmpty() && !copies.differ)
             return {};
         if (copies.apart.isEmpty() && !since)
-            since = Clock::now();
+            since = shell.clock().elapsed();
         if (copies.sync)
             shell.reportProgress(progressOf(*copies.sync));
-        if (copies.apart.isEmpty() && copies.sync && Clock::now() - *since > resyncFollowTime)
+        if (copies.apart.isEmpty() && copies.sync
+            && shell.clock().elapsed() - *since > resyncFollowTime)
             return {};
         if (!shell.sleepFor(500ms))
             return !copies.apart.isEmpty()

@@ -13,7 +13,6 @@ namespace Core
 {
 namespace
 {
-using Clock = std::chrono::steady_clock;
 
 bool isMember(const Machine &machine)
 {
@@ -226,10 +225,10 @@ Expected<void> awaitConditionWithin(Shell &shell, const Condition &condition,
                                     std::chrono::seconds time)
 {
     using namespace std::chrono_literals;
-    const auto end = Clock::now() + time;
+    const auto end = shell.clock().elapsed() + time;
     for (;;) {
         const Expected<void> seen = condition(*shell.freshSnapshot());
-        if (seen || Clock::now() > end || !shell.sleepFor(300ms))
+        if (seen || shell.clock().elapsed() > end || !shell.sleepFor(300ms))
             return seen;
     }
 }

@@ -14,10 +14,9 @@ using namespace std::chrono_literals;
 namespace
 {
 // The interval between polls. It grows during a long wait, such as a boot.
-std::chrono::milliseconds pollIntervalAfter(std::chrono::steady_clock::duration waited)
+std::chrono::milliseconds pollIntervalAfter(std::chrono::milliseconds waited)
 {
-    return std::clamp(std::chrono::duration_cast<std::chrono::milliseconds>(waited / 8),
-                      std::chrono::milliseconds(500), std::chrono::milliseconds(2000));
+    return std::clamp(waited / 8, 500ms, 2000ms);
 }
 
 // An init script prints a heading first, and the reason for a failure just before this marker.
@@ -147,7 +146,7 @@ Condition both(Condition first, Condition second)
 
 Expected<void> awaitCondition(Shell &shell, const Condition &condition)
 {
-    const auto begun = std::chrono::steady_clock::now();
+    const auto begun = shell.clock().elapsed();
     Message waitsFor;
     for (;;) {
         const SnapshotPtr now = shell.freshSnapshot();
@@ -155,18 +154,18 @@ Expected<void> awaitCondition(Shell &shell, const Condition &condition)
         // Report each message only once, because it is logged.
         if (!seen && !(seen.error().what == waitsFor))
             shell.reportProgress({waitsFor = seen.error().what, {}});
-        if (seen || !shell.sleepFor(pollIntervalAfter(std::chrono::steady_clock::now() - begun)))
+        if (seen || !shell.sleepFor(pollIntervalAfter(shell.clock().elapsed() - begun)))
             return seen;
     }
 }
 
 Expected<void> confirmCondition(Shell &shell, const Condition &condition)
 {
-    const auto begun = std::chrono::steady_clock::now();
+    const auto begun = shell.clock().elapsed();
     for (;;) {
         const Expected<void> seen = condition(*shell.freshSnapshot());
         if (seen || seen.error().kind != ErrorKind::Unreachable
-            || !shell.sleepFor(pollIntervalAfter(std::chrono::steady_clock::now() - begun)))
+            || !shell.sleepFor(pollIntervalAfter(shell.clock().elapsed() - begun)))
             return seen;
     }
 }

@@ -9,14 +9,13 @@ using namespace std::chrono_literals;
 
 namespace
 {
-Expected<void> awaitTest(Shell &shell, const StateTest &test,
-                         std::chrono::steady_clock::time_point end)
+Expected<void> awaitTest(Shell &shell, const StateTest &test, std::chrono::milliseconds end)
 {
     for (std::chrono::milliseconds pause = 250ms;; pause = std::min(pause + 250ms, 2000ms)) {
         const Expected<CommandOutput> output = shell.run(test.on, test.command);
         if (output && output->exitCode == 0)
             return {};
-        if (std::chrono::steady_clock::now() >= end || !shell.sleepFor(pause))
+        if (shell.clock().elapsed() >= end || !shell.sleepFor(pause))
             return conditionNotMetError(test.otherwise);
     }
 }
@@ -25,8 +24,7 @@ Expected<void> awaitTest(Shell &shell, const StateTest &test,
 Expected<void> awaitTests(Shell &shell, const QList<StateTest> &tests,
                           std::optional<std::chrono::seconds> limit)
 {
-    const auto end = limit ? std::chrono::steady_clock::now() + *limit
-                           : std::chrono::steady_clock::time_point::max();
+    const auto end = limit ? shell.clock().elapsed() + *limit : std::chrono::milliseconds::max();
     for (const StateTest &test : tests) {
         if (Expected<void> passed = awaitTest(shell, test, end); !passed)
             return passed;

@@ -3,7 +3,9 @@
 #include "core/stack/corosync/corosyncrestart.h"
 
 #include "core/action/node/nodedraft.h"
+#include "core/action/run/nestedplan.h"
 #include "core/action/steps/guestplan.h"
+#include "core/action/steps/limitedshell.h"
 #include "core/action/steps/preflight.h"
 #include "core/action/steps/steps.h"
 #include "core/action/steps/testedstep.h"
@@ -12,7 +14,6 @@
 #include "core/model/prediction/loadedconfig.h"
 #include "core/parse/corosyncconf.h"
 #include "core/stack/corosync/corosyncstart.h"
-#include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updatereadiness.h"
 
@@ -61,8 +62,7 @@ Step nestedVerbsStep(const UpdateStack &stack, StepInfo info, const QList<Verb> 
         for (const Verb &verb : verbs) {
             const Planner planner
                 = [&](const ClusterSnapshot &now) { return stack.planOf(verb.kind)(verb, now); };
-            done = done.and_then([&] { return planNested(shell, planner); })
-                       .and_then([&](const ActionPlan &plan) { return runNested(shell, plan); });
+            done = done.and_then([&] { return runNested(shell, planner); });
         }
         return done;
     };

@@ -4,11 +4,11 @@
 
 #include "core/action/node/nodedraft.h"
 #include "core/action/safety/startguard.h"
+#include "core/action/steps/limitedshell.h"
 #include "core/base/nodescript.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/forcedquorum.h"
 #include "core/model/health/resourceterms.h"
-#include "core/stack/corosync/nestedplan.h"
 
 namespace Core
 {

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/updatemoves.h"
 
+#include "core/action/run/nestedplan.h"
 #include "core/action/steps/guestplan.h"
+#include "core/action/steps/limitedshell.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/stack/corosync/corosyncstart.h"
-#include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/updatereadiness.h"
 #include "core/stack/corosync/updatescripts.h"
 
@@ -21,7 +22,7 @@ namespace
 // After this time, a problem other than a resync counts as persistent.
 constexpr auto updateRecoveryTimeout = 10min;
 
-Expected<ActionPlan> planUpdatePart(Shell &shell, const UpdateStack &stack, const Verb &verb)
+Expected<FreshPlan> planUpdatePart(Shell &shell, const UpdateStack &stack, const Verb &verb)
 {
     return planNested(
         shell, [&](const ClusterSnapshot &now) { return stack.planOf(verb.kind)(verb, now); });
@@ -50,16 +51,16 @@ bool leavesConstraint(const ActionPlan &move)
 }
 
 // A live migration may be impossible for a moment, such as until a resynced copy is promoted.
-Expected<ActionPlan> planApprovedPart(Shell &shell, const UpdateStack &stack, const Verb &verb,
-                                      const UpdateRecord &record)
+Expected<FreshPlan> planApprovedPart(Shell &shell, const UpdateStack &stack, const Verb &verb,
+                                     const UpdateRecord &record)
 {
     for (LimitedShell limited(shell, 2min);;) {
-        Expected<ActionPlan> plan = planUpdatePart(shell, stack, verb);
-        if (!plan || leavesConstraint(*plan))
-            return plan;
-        const Expected<void> approved = checkMatchesApprovedPlan(*plan, record);
+        Expected<FreshPlan> part = planUpdatePart(shell, stack, verb);
+        if (!part || leavesConstraint(part->plan))
+            return part;
+        const Expected<void> approved = checkMatchesApprovedPlan(part->plan, record);
         if (approved)
-            return plan;
+            return part;
         if (!limited.sleepFor(5s))
             return tl::unexpected(approved.error());
     }
@@ -68,8 +69,8 @@ Expected<ActionPlan> planApprovedPart(Shell &shell, const UpdateStack &stack, co
 Expected<void> runUpdatePart(Shell &shell, const UpdateStack &stack, const Verb &verb,
                              const UpdateRecord &record)
 {
-    return planApprovedPart(shell, stack, verb, record).and_then([&](const ActionPlan &plan) {
-        return leavesConstraint(plan) ? Expected<void>() : runNested(shell, plan);
+    return planApprovedPart(shell, stack, verb, record).and_then([&](const FreshPlan &part) {
+        return leavesConstraint(part.plan) ? Expected<void>() : runNested(shell, part);
     });
 }
 

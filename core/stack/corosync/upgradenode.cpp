@@ -4,8 +4,9 @@
 
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/nodesteps.h"
+#include "core/action/run/nestedplan.h"
+#include "core/action/steps/limitedshell.h"
 #include "core/base/shortlist.h"
-#include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/packagechecks.h"
 #include "core/stack/corosync/updatereadiness.h"
 #include "core/stack/corosync/updatescripts.h"
@@ -149,7 +150,7 @@ Expected<void> rebootDrainedNode(Shell &shell, const UpdateStack &stack, const N
     return awaitBackupOn(shell, stack, node)
         .and_then([&] { return awaitDrained(shell, stack, node); })
         .and_then([&] { return planNested(shell, planner); })
-        .and_then([&](const ActionPlan &) {
+        .and_then([&](const FreshPlan &) {
             return runExpectingSuccess(shell, node, requestRebootCommand());
         })
         .and_then([&] {

@@ -4,10 +4,10 @@
 
 #include "core/action/node/nodedraft.h"
 #include "core/action/safety/defaultsafestates.h"
+#include "core/action/steps/limitedshell.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncstart.h"
-#include "core/stack/corosync/nestedplan.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
 namespace Core

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/guestlocks.h"
 
+#include "core/action/steps/limitedshell.h"
 #include "core/action/steps/steps.h"
 #include "core/model/facts/freshfacts.h"
-#include "core/stack/corosync/nestedplan.h"
 
 namespace Core
 {

@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pvedrain.h"
 
+#include "core/action/run/nestedplan.h"
 #include "core/action/steps/guestplan.h"
+#include "core/action/steps/limitedshell.h"
 #include "core/model/facts/firstof.h"
 #include "core/stack/corosync/faileddrain.h"
-#include "core/stack/corosync/nestedplan.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/hawatch.h"

@@ -5,11 +5,11 @@
 #include "core/action/drbd/drbdplan.h"
 #include "core/action/guest/guestdraft.h"
 #include "core/action/guest/guestverbs.h"
+#include "core/action/run/nestedplan.h"
 #include "core/model/facts/lostnode.h"
 #include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
-#include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
@@ -149,9 +149,7 @@ PlanOfVerb pvePlannerFor(VerbKind kind)
 
 Expected<void> runPveVerb(Shell &shell, const Verb &verb)
 {
-    return planNested(
-               shell,
-               [&](const ClusterSnapshot &now) { return pvePlannerFor(verb.kind)(verb, now); })
-        .and_then([&](const ActionPlan &plan) { return runNested(shell, plan); });
+    return runNested(
+        shell, [&](const ClusterSnapshot &now) { return pvePlannerFor(verb.kind)(verb, now); });
 }
 } // namespace Core

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/undodrain.h"
 
+#include "core/action/run/nestedplan.h"
 #include "core/action/safety/defaultsafestates.h"
-#include "core/action/safety/startguard.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/memberconditions.h"
 #include "core/stack/pve3/lastnodeplan.h"
@@ -42,14 +42,6 @@ Expected<void> awaitHaGuests(Shell &shell, const QList<int> &ids)
     }
 }
 
-Expected<void> runServiceStep(Shell &shell, const Step &step)
-{
-    shell.reportProgress({step.info.title, {}});
-    return checkGuestStarts(shell, step.info)
-        .and_then([&] { return step.execute(shell); })
-        .and_then([&] { return step.verify(shell); });
-}
-
 Expected<void> restartServices(Shell &shell, const NodeName &node, const NodeName &peer)
 {
     const SnapshotPtr now = shell.freshSnapshot();
@@ -58,11 +50,11 @@ Expected<void> restartServices(Shell &shell, const NodeName &node, const NodeNam
     if (!fenceDomainCondition(node, node, true)(*now)) {
         // Joining the fence domain without the peer would fence it, which is the user's decision.
         const Expected<void> joined = memberJoinedCondition(node, peer)(*now).and_then(
-            [&] { return runServiceStep(shell, joinDomainStep(node, node)); });
+            [&] { return runNestedStep(shell, joinDomainStep(node, node)); });
         if (!joined)
             return joined;
     }
-    return runServiceStep(shell, startRgmanagerStep(node));
+    return runNestedStep(shell, startRgmanagerStep(node));
 }
 } // namespace
 

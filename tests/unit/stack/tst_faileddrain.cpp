@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/corosync/nestedplan.h"
+#include "core/action/run/nestedplan.h"
 #include "tests/testmain.h"
 #include "tests/unit/updatedpair.h"
 
@@ -84,7 +84,8 @@ private slots:
     {
         QFETCH(int, verb);
         OneSidedPair cluster;
-        const Expected<void> done = runNested(cluster, cluster.plan(VerbKind(verb)));
+        const Expected<void> done
+            = runNested(cluster, FreshPlan{cluster.plan(VerbKind(verb)), cluster.freshSnapshot()});
         QVERIFY(!done);
         QVERIFY2(logText(done.error().what).contains(u"“error” on pve2"),
                  qPrintable(logText(done.error().what)));
@@ -97,7 +98,7 @@ private slots:
     {
         UpdatedPair cluster;
         cluster.nodes[pve1].upgrade.exitCode = 100;
-        QVERIFY(!runNested(cluster, cluster.plan()));
+        QVERIFY(!runNested(cluster, FreshPlan{cluster.plan(), cluster.freshSnapshot()}));
         QCOMPARE(cluster.pair.maintenanceOf, "pve1");
     }
 };

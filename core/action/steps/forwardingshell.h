@@ -6,12 +6,21 @@
 
 namespace Core
 {
-// The base of a shell that alters commands, and passes everything else on to another shell.
+// The base of a shell that alters some requests, and passes everything else on to another shell.
 class ForwardingShell : public Shell
 {
 public:
     explicit ForwardingShell(Shell &shell) : m_shell(shell) { }
 
+    Expected<CommandOutput> run(const NodeName &on, const Command &command) override
+    {
+        return m_shell.run(on, command);
+    }
+    Expected<CommandOutput> follow(const NodeName &on, const Command &command,
+                                   const OutputHandler &onOutput) override
+    {
+        return m_shell.follow(on, command, onOutput);
+    }
     bool sent() const override { return m_shell.sent(); }
     Expected<PowerState> power(const BmcRoute &of) override { return m_shell.power(of); }
     Expected<void> setPower(const BmcRoute &of, PowerState targetState) override
@@ -28,6 +37,13 @@ public:
     bool isAbortRequested() const override { return m_shell.isAbortRequested(); }
     void allowNextStep() override { m_shell.allowNextStep(); }
     void reportProgress(const StepProgress &progress) override { m_shell.reportProgress(progress); }
+    void reportFinding(const Finding &finding) override { m_shell.reportFinding(finding); }
+    const Clock &clock() const override { return m_shell.clock(); }
+    Expected<void> beginNestedStep(const StepInfo &step) override
+    {
+        return m_shell.beginNestedStep(step);
+    }
+    void endNestedStep() override { m_shell.endNestedStep(); }
 
 protected:
     Shell &inner() const { return m_shell; }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/action/engine/actionwarnings.h"
+#include "core/action/run/actionwarnings.h"
 
 #include "core/model/facts/firstof.h"
 

@@ -59,6 +59,9 @@ public:
     // Requests an abort of this step only, even after the point of no return.
     void recall(int step) { m_recalled = step; }
     bool isStepAbortRequested(int step) const { return m_recalled == step; }
+    // Set while a nested plan runs a step that has an abort command.
+    void setNestedStepAbortable(bool abortable) { m_nestedStepAbortable = abortable; }
+    bool isNestedStepAbortable() const { return m_nestedStepAbortable; }
     bool abandoned() const { return m_end.stop_requested(); }
 
 private:
@@ -70,6 +73,7 @@ private:
     std::atomic_bool m_cancelled = false;
     std::atomic_bool m_stopBetween = false;
     std::atomic_bool m_unwatched = false;
+    std::atomic_bool m_nestedStepAbortable = false;
     std::atomic_int m_recalled = -1;
 };
 } // namespace Core
