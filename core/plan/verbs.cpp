@@ -14,80 +14,165 @@ namespace
 using enum VerbKind;
 using On = VerbPlace;
 using Then = Afterwards;
+using Starts = VerbStarts;
+using Safe = VerbSafeState;
+
+constexpr auto withoutServerVote = "quorum.serverLost corosync.thirdvote failover.blocked";
+constexpr auto withoutReplication = "replication.interrupted replication.diverging";
 
 // A manual override follows the verb that it replaces. For DRBD, common verbs come first and
 // destructive ones last.
 constexpr VerbEntry verbEntries[] = {
-    {EmptyNode, "emptyNode", "", On::Node, Then::Guests},
-    {Maintenance, "maintenance", "node maintenance", On::Node, Then::MemberAndGuests},
-    {EndMaintenance, "endMaintenance", "node end-maintenance", On::Node, Then::MemberAndManager},
-    {RebootNode, "rebootNode", "node reboot", On::Node, Then::Member},
-    {ShutDownNode, "shutDownNode", "node shutdown", On::Node, Then::MemberAndPower},
-    {Fence, "fence", "", On::Node, Then::MemberAndPower, true},
-    {AckFence, "ackFence", "", On::Node, Then::Fencing},
-    {StopHa, "stopRgmanager", "node stop-rgmanager", On::NodeServices, Then::Manager},
-    {StartHa, "startRgmanager", "node start-rgmanager", On::NodeServices, Then::Manager},
-    {LeaveCluster, "stopCman", "node leave", On::NodeServices, Then::Member},
-    {JoinCluster, "startCman", "node join", On::NodeServices, Then::Member},
-    {RestartDaemons, "restartDaemons", "node restart-services", On::NodeServices,
-     Then::MemberAndManager},
-    {LowerVotes, "lowerVotes", "node quorum-alone", On::Node, Then::Votes},
-    {RestoreVotes, "restoreVotes", "node quorum-restore", On::Node, Then::Votes},
-    {StopBoth, "stopBoth", "node stop-both", On::WholeCluster, Then::BothPowers},
-    {ColdStart, "coldStart", "node cold-start", On::WholeCluster, Then::BothPowers},
-    {PowerOn, "powerOn", "power on", On::Power, Then::Power, true},
-    {PowerOff, "powerOff", "power off", On::Power, Then::Power},
-    {PowerCycle, "powerCycle", "power cycle", On::Power, Then::Power},
-    {PowerReset, "powerReset", "power reset", On::Power, Then::MemberAndPower},
-    {PowerSoft, "powerSoft", "power soft", On::Power, Then::Power},
-    {Identify, "identify", "power identify", On::Power, Then::Power},
-    {DisarmHa, "disarmHa", "node disarm-ha", On::Node, Then::Armed, true},
-    {ArmHa, "armHa", "node arm-ha", On::Node, Then::Armed},
-    {RefreshPackages, "refreshPackages", "node refresh-packages", On::WholeCluster,
-     Then::BothInService, true},
-    {UpdateNodes, "updateNodes", "node update-both", On::WholeCluster, Then::BothInService},
-    {AbandonUpdate, "abandonUpdate", "node abandon-update", On::WholeCluster, Then::BothInService},
-    {DrillPowerLoss, "drillPowerLoss", "node test-power-loss", On::WholeCluster,
-     Then::MemberAndPower},
-    {DrillNetworkLoss, "drillNetworkLoss", "node test-network-loss", On::WholeCluster,
-     Then::MemberAndPower},
-    {DrillQuorumLoss, "drillQuorumLoss", "node test-quorum-loss", On::WholeCluster, Then::Votes},
-    {Migrate, "migrate", "", On::AnyGuest, Then::Guest},
-    {Replicate, "replicate", "", On::AnyGuest, Then::Replica},
-    {StartGuest, "startGuest", "ha start", On::PlainGuest, Then::Guest, true},
-    {ShutdownGuest, "shutdownGuest", "ha shutdown", On::PlainGuest, Then::Guest},
-    {TakeOverGuest, "takeOverGuest", "ha take-over", On::PlainGuest, Then::Guest},
-    {EnableService, "enableService", "ha enable", On::HaGuest, Then::Guest, true},
-    {DisableService, "disableService", "ha disable", On::HaGuest, Then::Guest},
-    {Relocate, "relocate", "ha relocate", On::HaGuest, Then::Guest},
-    {RestartService, "restartService", "ha restart", On::HaGuest, Then::Guest},
-    {FreezeService, "freezeService", "ha freeze", On::HaGuest, Then::GuestAndFrozen, true},
-    {ThawService, "thawService", "ha thaw", On::HaGuest, Then::GuestAndFrozen},
-    {RecoverService, "recoverService", "ha recover", On::HaGuest, Then::Guest, true},
-    {StopGuest, "stopGuest", "ha stop", On::AnyGuest, Then::Guest, true},
-    {ResetGuest, "resetGuest", "ha reset", On::AnyGuest, Then::Guest},
-    {ClearBans, "clearBans", "ha clear", On::HaGuest, Then::Guest},
-    {ManageGuest, "manageGuest", "ha add", On::PlainGuest, Then::Guest, true},
-    {ReleaseGuest, "releaseGuest", "ha remove", On::HaGuest, Then::Guest, true},
-    {ProtectGuest, "protectGuest", "ha protect", On::AnyGuest, Then::Guest, true},
-    {UnprotectGuest, "unprotectGuest", "ha unprotect", On::AnyGuest, Then::Guest},
-    {Connect, "connect", "drbd connect", On::DrbdSide, Then::Copies},
-    {Disconnect, "disconnect", "drbd disconnect", On::DrbdSide, Then::Copies},
-    {PauseSync, "pauseSync", "drbd pause-sync", On::DrbdSide, Then::Copies},
-    {ResumeSync, "resumeSync", "drbd resume-sync", On::DrbdSide, Then::Copies},
-    {Verify, "verify", "drbd verify", On::DrbdSide, Then::Copies, true},
-    {Repair, "repair", "drbd repair", On::DrbdSide, Then::Copies},
-    {Primary, "primary", "drbd primary", On::DrbdSide, Then::Copies, true},
-    {Secondary, "secondary", "drbd secondary", On::DrbdSide, Then::Copies},
-    {Attach, "attach", "drbd attach", On::DrbdSide, Then::Copies},
-    {Detach, "detach", "drbd detach", On::DrbdSide, Then::Copies},
-    {Adjust, "adjust", "drbd adjust", On::DrbdSide, Then::Copies},
-    {Invalidate, "invalidate", "drbd invalidate", On::DrbdSide, Then::Copies, true},
-    {SetRate, "setRate", "drbd rate", On::DrbdSide, Then::Copies, true},
-    {ActivateConfig, "activateConfig", "", On::Nowhere, Then::Versions},
-    {RestoreCopy, "restoreCopy", "", On::Nowhere, Then::SavedCopies},
-    {DropCopy, "dropCopy", "", On::Nowhere, Then::SavedCopies},
-    {AcknowledgeLoss, "acknowledgeLoss", "", On::Nowhere, Then::SavedCopies},
+    {EmptyNode, "emptyNode", "migrate --empty NODE", On::Node, Then::Guests, Starts::Nothing,
+     Safe::NoFurtherMove},
+    {Maintenance, "maintenance", "node maintenance NODE", On::Node, Then::MemberAndGuests,
+     Starts::Nothing, Safe::InService},
+    {EndMaintenance, "endMaintenance", "node end-maintenance NODE", On::Node,
+     Then::MemberAndManager, Starts::HaGuestsOnNode, Safe::InService},
+    {RebootNode, "rebootNode", "node reboot NODE", On::Node, Then::Member, Starts::HaGuestsOnNode,
+     Safe::BootedMember, VerbTraits{.restartsDaemons = true}},
+    {ShutDownNode, "shutDownNode", "node shutdown NODE", On::Node, Then::MemberAndPower,
+     Starts::Nothing, Safe::BootedMember, VerbTraits{.restartsDaemons = true}},
+    {Fence, "fence", "fence NODE", On::Node, Then::MemberAndPower, Starts::HaGuestsOnNode,
+     Safe::BootedMember,
+     VerbTraits{.passing = "node.fencing", .restartsDaemons = true, .beginsGroup = true}},
+    {AckFence, "ackFence", "fence NODE --acknowledge", On::Node, Then::Fencing,
+     Starts::HaGuestsOnPeer, Safe::Completed},
+    {StopHa, "stopRgmanager", "node stop-rgmanager NODE", On::NodeServices, Then::Manager,
+     Starts::Nothing, Safe::Completed},
+    {StartHa, "startRgmanager", "node start-rgmanager NODE", On::NodeServices, Then::Manager,
+     Starts::HaGuestsOnNode, Safe::Completed},
+    {LeaveCluster, "stopCman", "node leave NODE", On::NodeServices, Then::Member, Starts::Nothing,
+     Safe::RejoinedMember, VerbTraits{.restartsDaemons = true}},
+    {JoinCluster, "startCman", "node join NODE", On::NodeServices, Then::Member,
+     Starts::HaGuestsWithCluster, Safe::Completed},
+    {RestartDaemons, "restartDaemons", "node restart-services NODE", On::NodeServices,
+     Then::MemberAndManager, Starts::HaGuestsOnNode, Safe::InService,
+     VerbTraits{.passing = withoutServerVote}},
+    {LowerVotes, "lowerVotes", "node quorum-alone NODE", On::Node, Then::Votes,
+     Starts::HaGuestsOnNode, Safe::Completed, VerbTraits{.lasting = "quorum.forced"}},
+    {RestoreVotes, "restoreVotes", "node quorum-restore NODE", On::Node, Then::Votes,
+     Starts::Nothing, Safe::Completed},
+    {StopBoth, "stopBoth", "node stop-both NODE", On::WholeCluster, Then::BothPowers,
+     Starts::Nothing, Safe::BothOff, VerbTraits{.job = JobKind::ClusterStop}},
+    {ColdStart, "coldStart", "node cold-start NODE", On::WholeCluster, Then::BothPowers,
+     Starts::HaGuests, Safe::BothMembers, VerbTraits{.job = JobKind::ClusterStop}},
+    {PowerOn, "powerOn", "power NODE on", On::Power, Then::Power, Starts::HaGuestsOnNode,
+     Safe::BootedMember, VerbTraits{.beginsGroup = true}},
+    {PowerOff, "powerOff", "power NODE off", On::Power, Then::Power, Starts::Nothing,
+     Safe::Completed, VerbTraits{.passing = "node.fencing"}},
+    {PowerCycle, "powerCycle", "power NODE cycle", On::Power, Then::Power, Starts::HaGuestsOnNode,
+     Safe::BootedMember, VerbTraits{.passing = "node.fencing", .restartsDaemons = true}},
+    {PowerReset, "powerReset", "power NODE reset", On::Power, Then::MemberAndPower,
+     Starts::HaGuestsOnNode, Safe::BootedMember,
+     VerbTraits{.passing = "node.fencing", .restartsDaemons = true}},
+    {PowerSoft, "powerSoft", "power NODE soft", On::Power, Then::Power, Starts::Nothing,
+     Safe::Completed, VerbTraits{.restartsDaemons = true}},
+    {Identify, "identify", "power NODE identify", On::Power, Then::Power, Starts::Nothing,
+     Safe::Completed},
+    {DisarmHa, "disarmHa", "node disarm-ha NODE", On::Node, Then::Armed, Starts::Nothing,
+     Safe::Completed, VerbTraits{.beginsGroup = true}},
+    {ArmHa, "armHa", "node arm-ha NODE", On::Node, Then::Armed, Starts::HaGuests, Safe::Completed,
+     VerbTraits{.changesHaRules = true}},
+    {RefreshPackages, "refreshPackages", "node refresh-packages NODE", On::WholeCluster,
+     Then::BothInService, Starts::Nothing, Safe::Completed, VerbTraits{.beginsGroup = true}},
+    {UpdateNodes, "updateNodes", "node update-both NODE", On::WholeCluster, Then::BothInService,
+     Starts::HaGuests, Safe::Completed,
+     VerbTraits{.job = JobKind::Update, .restartsDaemons = true}},
+    {AbandonUpdate, "abandonUpdate", "node abandon-update NODE", On::WholeCluster,
+     Then::BothInService, Starts::Nothing, Safe::Completed, VerbTraits{.job = JobKind::Update}},
+    {DrillPowerLoss, "drillPowerLoss", "node test-power-loss NODE", On::WholeCluster,
+     Then::MemberAndPower, Starts::HaGuestsOnNode, Safe::BootedMember,
+     VerbTraits{.job = JobKind::Drill, .passing = "node.fencing"}},
+    {DrillNetworkLoss, "drillNetworkLoss", "node test-network-loss NODE", On::WholeCluster,
+     Then::MemberAndPower, Starts::HaGuestsOnNode, Safe::BootedMember,
+     VerbTraits{.job = JobKind::Drill, .passing = "node.fencing"}},
+    {DrillQuorumLoss, "drillQuorumLoss", "node test-quorum-loss NODE", On::WholeCluster,
+     Then::Votes, Starts::Nothing, Safe::BootedMember,
+     VerbTraits{.job = JobKind::Drill, .passing = withoutServerVote}},
+    {Migrate, "migrate", "migrate GUEST TARGET", On::AnyGuest, Then::Guest, Starts::Nothing,
+     Safe::SingleInstance},
+    {Replicate, "replicate", "replicate GUEST", On::AnyGuest, Then::Replica, Starts::Nothing,
+     Safe::Completed, VerbTraits{.passing = "replica."}},
+    {StartGuest, "startGuest", "ha start GUEST TARGET", On::PlainGuest, Then::Guest,
+     Starts::GuestOnItsNode, Safe::SingleInstance, VerbTraits{.beginsGroup = true}},
+    {ShutdownGuest, "shutdownGuest", "ha shutdown GUEST TARGET", On::PlainGuest, Then::Guest,
+     Starts::Nothing, Safe::Completed},
+    {TakeOverGuest, "takeOverGuest", "ha take-over GUEST TARGET", On::PlainGuest, Then::Guest,
+     Starts::GuestOnItsNode, Safe::SingleInstance},
+    {EnableService, "enableService", "ha enable GUEST TARGET", On::HaGuest, Then::Guest,
+     Starts::GuestThroughHa, Safe::SingleInstance, VerbTraits{.beginsGroup = true}},
+    {DisableService, "disableService", "ha disable GUEST TARGET", On::HaGuest, Then::Guest,
+     Starts::Nothing, Safe::Completed},
+    {Relocate, "relocate", "ha relocate GUEST TARGET", On::HaGuest, Then::Guest,
+     Starts::GuestThroughHa, Safe::SingleInstance},
+    {RestartService, "restartService", "ha restart GUEST TARGET", On::HaGuest, Then::Guest,
+     Starts::GuestThroughHa, Safe::SingleInstance},
+    {FreezeService, "freezeService", "ha freeze GUEST TARGET", On::HaGuest, Then::GuestAndFrozen,
+     Starts::Nothing, Safe::Completed,
+     VerbTraits{.lasting = "failover.guest", .changesHaRules = true, .beginsGroup = true}},
+    {ThawService, "thawService", "ha thaw GUEST TARGET", On::HaGuest, Then::GuestAndFrozen,
+     Starts::GuestThroughHa, Safe::Completed, VerbTraits{.changesHaRules = true}},
+    {RecoverService, "recoverService", "ha recover GUEST TARGET", On::HaGuest, Then::Guest,
+     Starts::GuestThroughHa, Safe::SingleInstance,
+     VerbTraits{.changesHaRules = true, .beginsGroup = true}},
+    {StopGuest, "stopGuest", "ha stop GUEST TARGET", On::AnyGuest, Then::Guest, Starts::Nothing,
+     Safe::Completed, VerbTraits{.beginsGroup = true}},
+    {ResetGuest, "resetGuest", "ha reset GUEST TARGET", On::AnyGuest, Then::Guest, Starts::Nothing,
+     Safe::Completed},
+    {ClearBans, "clearBans", "ha clear GUEST TARGET", On::HaGuest, Then::Guest,
+     Starts::GuestThroughHa, Safe::Completed, VerbTraits{.changesHaRules = true}},
+    {ManageGuest, "manageGuest", "ha add GUEST TARGET", On::PlainGuest, Then::Guest,
+     Starts::GuestThroughHa, Safe::Completed,
+     VerbTraits{.changesHaRules = true, .beginsGroup = true}},
+    {ReleaseGuest, "releaseGuest", "ha remove GUEST TARGET", On::HaGuest, Then::Guest,
+     Starts::Nothing, Safe::Completed,
+     VerbTraits{.lasting = "failover.guest failover.noHaGuest",
+                .changesHaRules = true,
+                .beginsGroup = true}},
+    {ProtectGuest, "protectGuest", "ha protect GUEST TARGET", On::AnyGuest, Then::Guest,
+     Starts::GuestThroughHa, Safe::Completed,
+     VerbTraits{.passing = "replica.", .changesHaRules = true, .beginsGroup = true}},
+    {UnprotectGuest, "unprotectGuest", "ha unprotect GUEST TARGET", On::AnyGuest, Then::Guest,
+     Starts::Nothing, Safe::Completed,
+     VerbTraits{.lasting = "failover.guest failover.noHaGuest", .changesHaRules = true}},
+    {Connect, "connect", "drbd connect RESOURCE NODE", On::DrbdSide, Then::Copies, Starts::Nothing,
+     Safe::Completed},
+    {Disconnect, "disconnect", "drbd disconnect RESOURCE NODE", On::DrbdSide, Then::Copies,
+     Starts::Nothing, Safe::Completed, VerbTraits{.lasting = withoutReplication}},
+    {PauseSync, "pauseSync", "drbd pause-sync RESOURCE NODE", On::DrbdSide, Then::Copies,
+     Starts::Nothing, Safe::Completed,
+     VerbTraits{.lasting = "replication.resync replication.outOfSync"}},
+    {ResumeSync, "resumeSync", "drbd resume-sync RESOURCE NODE", On::DrbdSide, Then::Copies,
+     Starts::Nothing, Safe::Completed},
+    {Verify, "verify", "drbd verify RESOURCE NODE", On::DrbdSide, Then::Copies, Starts::Nothing,
+     Safe::Connected, VerbTraits{.beginsGroup = true}},
+    {Repair, "repair", "drbd repair RESOURCE NODE", On::DrbdSide, Then::Copies, Starts::Nothing,
+     Safe::Connected, VerbTraits{.passing = withoutReplication}},
+    {Primary, "primary", "drbd primary RESOURCE NODE", On::DrbdSide, Then::Copies, Starts::Nothing,
+     Safe::Completed, VerbTraits{.beginsGroup = true}},
+    {Secondary, "secondary", "drbd secondary RESOURCE NODE", On::DrbdSide, Then::Copies,
+     Starts::Nothing, Safe::Completed, VerbTraits{.lasting = "failover.guest"}},
+    {Attach, "attach", "drbd attach RESOURCE NODE", On::DrbdSide, Then::Copies, Starts::Nothing,
+     Safe::Completed},
+    {Detach, "detach", "drbd detach RESOURCE NODE", On::DrbdSide, Then::Copies, Starts::Nothing,
+     Safe::Completed, VerbTraits{.lasting = "replication.diskLost"}},
+    {Adjust, "adjust", "drbd adjust RESOURCE NODE", On::DrbdSide, Then::Copies, Starts::Nothing,
+     Safe::Connected, VerbTraits{.passing = withoutReplication}},
+    {Invalidate, "invalidate", "drbd invalidate RESOURCE NODE", On::DrbdSide, Then::Copies,
+     Starts::Nothing, Safe::Connected,
+     VerbTraits{.passing = withoutReplication, .beginsGroup = true}},
+    {SetRate, "setRate", "drbd rate RESOURCE NODE RATE", On::DrbdSide, Then::Copies,
+     Starts::Nothing, Safe::Completed, VerbTraits{.beginsGroup = true}},
+    {ActivateConfig, "activateConfig", "conf activate FILE", On::Nowhere, Then::Versions,
+     Starts::Nothing, Safe::Completed,
+     VerbTraits{.passing = withoutServerVote, .changesHaRules = true}},
+    {RestoreCopy, "restoreCopy", "split-brain --restore NAME", On::Nowhere, Then::SavedCopies,
+     Starts::Nothing, Safe::Completed, VerbTraits{.passing = "repair.copy"}},
+    {DropCopy, "dropCopy", "split-brain --drop NAME", On::Nowhere, Then::SavedCopies,
+     Starts::Nothing, Safe::Completed, VerbTraits{.passing = "repair.copy"}},
+    {AcknowledgeLoss, "acknowledgeLoss", "split-brain RESOURCE --acknowledge", On::Nowhere,
+     Then::SavedCopies, Starts::Nothing, Safe::Completed},
 };
 
 constexpr bool hasEachVerbOnce()
@@ -99,6 +184,18 @@ constexpr bool hasEachVerbOnce()
     return std::size(verbEntries) == size_t(lastVerb) + 1;
 }
 static_assert(hasEachVerbOnce());
+
+ExpectedEffect effectOnVerbSubject(const QString &code, EffectEnd end, const Verb &verb)
+{
+    if (code == u"node.fencing")
+        return nodeFenceEffect(verb.node.text());
+    ExpectedEffect effect{.codes = {code}, .end = end};
+    if (code.startsWith(u"replication."))
+        effect.subjects << verb.resource.text().section(u'/', 0, 0);
+    else if (verb.vmid != 0 && code != u"failover.noHaGuest")
+        effect.guests = verb.guests();
+    return effect;
+}
 } // namespace
 
 std::span<const VerbEntry> allVerbs()
@@ -109,6 +206,24 @@ std::span<const VerbEntry> allVerbs()
 const VerbEntry &entryOf(VerbKind kind)
 {
     return *std::ranges::find(verbEntries, kind, &VerbEntry::kind);
+}
+
+QString VerbEntry::command() const
+{
+    QStringList words = QString::fromLatin1(usage).split(u' ');
+    words.removeIf([](const QString &part) { return !part.front().isLower(); });
+    return words.join(u' ');
+}
+
+ExpectedEffects declaredEffects(const Verb &verb)
+{
+    const VerbTraits &traits = entryOf(verb.kind).traits;
+    ExpectedEffects effects;
+    for (const QString &code : QString::fromLatin1(traits.passing).split(u' ', Qt::SkipEmptyParts))
+        effects << effectOnVerbSubject(code, EffectEnd::AfterAction, verb);
+    for (const QString &code : QString::fromLatin1(traits.lasting).split(u' ', Qt::SkipEmptyParts))
+        effects << effectOnVerbSubject(code, EffectEnd::Lasting, verb);
+    return effects;
 }
 
 QJsonObject requestToJson(const Verb &verb)

@@ -4,6 +4,7 @@
 
 #include "core/base/message.h"
 #include "core/base/names.h"
+#include "core/model/facts/jobintent.h"
 
 #include <QJsonObject>
 
@@ -146,18 +147,68 @@ enum class Afterwards : quint8 {
     BothInService,
 };
 
-// The description of a verb for menus, the palette, binomectl, the audit log and crash recovery.
+// The guests that a verb can start. A migration or a drain does not count: the guest's process is
+// handed over, or ends first.
+enum class VerbStarts : quint8 {
+    Nothing,
+    GuestOnItsNode,
+    GuestThroughHa,
+    HaGuestsOnNode, // a node starts its HA manager when it boots, and most fences end with a boot
+    HaGuestsWithCluster, // unless the HA manager is started separately
+    HaGuestsOnPeer,
+    HaGuests,
+};
+
+// The safe state of the steps that declare none.
+enum class VerbSafeState : quint8 {
+    Completed, // the verb plans only the missing steps, so repeating it completes it
+    BootedMember,
+    RejoinedMember,
+    InService,
+    BothOff,
+    BothMembers,
+    NoFurtherMove,
+    SingleInstance,
+    Connected,
+};
+
+// The properties that most verbs lack. Omitting one causes an alert or a failed check, never a
+// silence.
+struct VerbTraits {
+    JobKind job = JobKind::Action;
+    // Problem codes that the verb causes besides those of its PlannedChanges, separated by spaces.
+    const char *passing = "";
+    const char *lasting = "";
+    bool changesHaRules = false;
+    bool restartsDaemons = false; // the node reads its configuration again
+    bool beginsGroup = false; // preceded by a separator in menus
+};
+
+// The only declaration of a verb, for menus, binomectl, the safeguards, the audit log and alerts.
 struct VerbEntry {
+    // A constructor, so that an omitted field does not compile.
+    constexpr VerbEntry(VerbKind verb, const char *storedWord, const char *commandUsage,
+                        VerbPlace menu, Afterwards result, VerbStarts startedGuests,
+                        VerbSafeState defaultSafeState, VerbTraits others = {})
+        : kind(verb), word(storedWord), usage(commandUsage), place(menu), afterwards(result),
+          starts(startedGuests), safeState(defaultSafeState), traits(others)
+    {
+    }
+
+    QString command() const; // `usage` without its operands and options: "power off"
+
     VerbKind kind;
     const char *word; // stored in audit logs; never changes
-    // The binomectl command and ACTION, such as "power off". Empty if the verb has its own command.
-    const char *command;
+    const char *usage; // the arguments of binomectl, without the cluster: "power NODE off"
     VerbPlace place;
     Afterwards afterwards;
-    bool beginsGroup = false; // preceded by a separator in menus
+    VerbStarts starts;
+    VerbSafeState safeState;
+    VerbTraits traits;
 };
 std::span<const VerbEntry> allVerbs(); // in the order of the menus
 const VerbEntry &entryOf(VerbKind kind);
+ExpectedEffects declaredEffects(const Verb &verb); // from its traits
 
 // The request as stored in the audit log.
 QJsonObject requestToJson(const Verb &verb);

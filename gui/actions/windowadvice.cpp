@@ -75,7 +75,7 @@ std::optional<AdvisedVerb> advisedVerbOf(const QStringList &words)
     const bool namesSubjectFirst = command == u"power";
     const QString action = command + u' ' + words.value(namesSubjectFirst ? 2 : 1);
     for (const Core::VerbEntry &entry : Core::allVerbs()) {
-        if (action == QLatin1StringView(entry.command))
+        if (entry.place != Core::VerbPlace::Nowhere && action == entry.command())
             return AdvisedVerb{entry.kind, words.value(namesSubjectFirst ? 1 : 2)};
     }
     return std::nullopt;

@@ -31,7 +31,8 @@ bool hasRecipes(const ClusterView &view)
 
 bool hasSeparatorAbove(const ActionOffer &offer)
 {
-    return Core::entryOf(offer.verb.kind).beginsGroup && offer.verb.kind != VerbKind::SetRate;
+    return Core::entryOf(offer.verb.kind).traits.beginsGroup
+        && offer.verb.kind != VerbKind::SetRate;
 }
 
 // The action on a node's card. It is chosen without planning: the plan shows the blockers.

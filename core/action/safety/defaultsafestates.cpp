@@ -70,30 +70,29 @@ DefaultSafeState connectedSafeState(const Verb &verb, const ClusterSnapshot &sna
 
 DefaultSafeState defaultSafeState(const ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
-    using enum VerbKind;
     const Verb &verb = *plan.verb;
-    const auto isOneOf
-        = [&verb](const QList<VerbKind> &kinds) { return kinds.contains(verb.kind); };
-    if (isOneOf({Fence, PowerOn, PowerCycle, PowerReset, RebootNode, ShutDownNode})
-        || isDrill(verb.kind))
-        return memberSafeState({PowerOn, verb.node}, snapshot);
-    if (verb.kind == LeaveCluster)
-        return memberSafeState({JoinCluster, verb.node}, snapshot);
-    if (isOneOf({Maintenance, EndMaintenance, RestartDaemons}))
+    switch (entryOf(verb.kind).safeState) {
+    case VerbSafeState::BootedMember:
+        return memberSafeState({VerbKind::PowerOn, verb.node}, snapshot);
+    case VerbSafeState::RejoinedMember:
+        return memberSafeState({VerbKind::JoinCluster, verb.node}, snapshot);
+    case VerbSafeState::InService:
         return {inServiceState(verb.node, snapshot), inServiceCondition(verb.node)};
-    if (verb.kind == StopBoth)
+    case VerbSafeState::BothOff:
         return {safeStateWithRemedy(Message::tr("both nodes are off"), verb, snapshot)};
-    if (verb.kind == ColdStart)
+    case VerbSafeState::BothMembers:
         return {safeStateWithRemedy(Message::tr("both nodes are in the cluster"), verb, snapshot)};
-    if (verb.kind == EmptyNode)
+    case VerbSafeState::NoFurtherMove:
         return {{Message::tr("no further guest is moved off %1", {verb.node.text()})}};
-    if (isOneOf({Migrate, Relocate, RestartService, StartGuest, TakeOverGuest, EnableService,
-                 RecoverService})
-        && plan.changes.guests.contains(verb.vmid))
-        return singleInstanceSafeState(verb, snapshot);
-    if (isOneOf({Repair, Invalidate, Verify, Adjust}))
+    case VerbSafeState::Connected:
         return connectedSafeState(verb, snapshot);
-    // The other verbs plan only the missing steps, so repeating the action completes it.
+    case VerbSafeState::SingleInstance:
+        if (plan.changes.guests.contains(verb.vmid))
+            return singleInstanceSafeState(verb, snapshot);
+        break;
+    case VerbSafeState::Completed:
+        break;
+    }
     return {safeStateWithRemedy(Message::tr("this action is complete"), verb, snapshot)};
 }
 

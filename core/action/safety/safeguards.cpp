@@ -12,50 +12,26 @@ namespace Core
 {
 namespace
 {
-// A migration or a drain does not count as a start: the guest's process is handed over, or ends
-// first.
 GuestStarts guestStartsOfPlan(const ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
-    using enum VerbKind;
     const Verb &verb = *plan.verb;
-    switch (verb.kind) {
-    case StartGuest:
-    case TakeOverGuest:
+    switch (entryOf(verb.kind).starts) {
+    case VerbStarts::GuestOnItsNode:
         return {.guests = {verb.vmid}, .on = plan.changes.guests.value(verb.vmid).to};
-    case EnableService:
-    case Relocate:
-    case RestartService:
-    case ThawService:
-    case RecoverService:
-    case ManageGuest:
-    case ProtectGuest:
-    case ClearBans:
+    case VerbStarts::GuestThroughHa:
         return {.guests = verb.guests()};
-    // A node starts its HA manager when it boots, and most fences end with a boot.
-    case Fence:
-    case PowerOn:
-    case PowerCycle:
-    case PowerReset:
-    case RebootNode:
-    case DrillPowerLoss:
-    case DrillNetworkLoss:
-    case EndMaintenance:
-    case RestartDaemons:
-    case StartHa:
-    case LowerVotes:
+    case VerbStarts::HaGuestsOnNode:
         return {.haGuests = true, .on = verb.node};
-    // An HA manager that has its own status check is started separately.
-    case JoinCluster:
+    case VerbStarts::HaGuestsWithCluster:
         return {.haGuests = !kindOf(snapshot).haManagerCheck(), .on = verb.node};
-    case AckFence:
+    case VerbStarts::HaGuestsOnPeer:
         return {.haGuests = true, .on = peerOf(snapshot, verb.node)};
-    case ColdStart:
-    case ArmHa:
-    case UpdateNodes:
+    case VerbStarts::HaGuests:
         return {.haGuests = true};
-    default:
-        return {};
+    case VerbStarts::Nothing:
+        break;
     }
+    return {};
 }
 
 void declareStarts(ActionPlan &plan, const ClusterSnapshot &snapshot)
@@ -108,11 +84,8 @@ void confirmStoppedServices(ActionPlan &plan, const ClusterSnapshot &snapshot)
 // This only warns, because a fence must stay possible.
 void warnOfFailedRejoin(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
-    using enum VerbKind;
     const Verb &verb = *plan.verb;
-    if (!QList{Fence, RebootNode, ShutDownNode, PowerCycle, PowerReset, PowerSoft, LeaveCluster,
-               UpdateNodes}
-             .contains(verb.kind))
+    if (!entryOf(verb.kind).traits.restartsDaemons)
         return;
     for (const StartupSettings &daemon : pendingRestartsOn(verb.node, snapshot)) {
         if (daemon.needsClusterStop)
@@ -133,12 +106,8 @@ ActionPlan withSafeguards(ActionPlan plan, const ClusterSnapshot &snapshot)
     addDefaultSafeStates(plan, snapshot);
     confirmStoppedServices(plan, snapshot);
     warnOfFailedRejoin(plan, snapshot);
-    if (plan.query) {
-        plan.query->complete
-            = [complete = plan.query->complete, snapshot](const Expected<CommandOutput> &output) {
-                  return withSafeguards(complete(output), snapshot);
-              };
-    }
-    return plan;
+    return withCompletion(std::move(plan), [snapshot](const ActionPlan &completed) {
+        return withSafeguards(completed, snapshot);
+    });
 }
 } // namespace Core

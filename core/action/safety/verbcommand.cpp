@@ -15,31 +15,19 @@ namespace
 // Returns the subcommand, followed by the arguments after the cluster name.
 QStringList commandArguments(const Verb &verb, const QString &guest)
 {
-    const QString node = verb.node.text();
-    if (verb.kind == VerbKind::Fence)
-        return {u"fence"_s, node};
-    if (verb.kind == VerbKind::AckFence)
-        return {u"fence"_s, node, u"--acknowledge"_s};
-    if (verb.kind == VerbKind::Migrate)
-        return {u"migrate"_s, guest, verb.target.text()};
-    if (verb.kind == VerbKind::EmptyNode)
-        return {u"migrate"_s, u"--empty"_s, node};
-    if (verb.kind == VerbKind::Replicate)
-        return {u"replicate"_s, guest};
-    const QString entry = QString::fromLatin1(entryOf(verb.kind).command);
-    const QString command = entry.section(u' ', 0, 0);
-    const QString action = entry.section(u' ', 1);
-    if (command == u"power")
-        return {command, node, action};
-    if (command == u"node")
-        return {command, action, node};
-    if (command == u"ha")
-        return {command, action, guest, verb.target.text()};
-    if (command != u"drbd")
-        return {};
     const qint64 kib = qint64(verb.rate.bytesPerSecond / 1024);
-    return {command, action, verb.resource.text(), node,
-            kib > 0 ? QString::number(kib) : QString()};
+    const QHash<QString, QString> operands{{u"NODE"_s, verb.node.text()},
+                                           {u"TARGET"_s, verb.target.text()},
+                                           {u"GUEST"_s, guest},
+                                           {u"RESOURCE"_s, verb.resource.text()},
+                                           {u"RATE"_s, kib > 0 ? QString::number(kib) : QString()}};
+    QStringList words = QString::fromLatin1(entryOf(verb.kind).usage).split(u' ');
+    for (QString &part : words) {
+        if (part.front().isUpper() && !operands.contains(part))
+            return {};
+        part = operands.value(part, part);
+    }
+    return words;
 }
 } // namespace
 

@@ -67,6 +67,17 @@ ActionPlan planFor(const Verb &verb, const ClusterSnapshot &snapshot, Message ti
     return plan;
 }
 
+ActionPlan withCompletion(ActionPlan plan,
+                          const std::function<ActionPlan(const ActionPlan &)> &amend)
+{
+    if (plan.query)
+        plan.query->complete
+            = [complete = plan.query->complete, amend](const Expected<CommandOutput> &output) {
+                  return amend(complete(output));
+              };
+    return plan;
+}
+
 void addFinding(ActionPlan &plan, Finding finding)
 {
     const auto worse = [](const Finding &a, const Finding &b) { return a.severity > b.severity; };

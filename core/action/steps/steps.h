@@ -13,6 +13,9 @@ namespace Core
 // Creates the initial plan for a verb. The default confirmation is one click.
 ActionPlan planFor(const Verb &verb, const ClusterSnapshot &snapshot, Message title = {});
 
+// Passes the plan that a provisional plan's query returns through `amend`.
+ActionPlan withCompletion(ActionPlan plan,
+                          const std::function<ActionPlan(const ActionPlan &)> &amend);
 // Keeps the check results sorted by severity, the most severe first.
 void addFinding(ActionPlan &plan, Finding finding);
 // Skips the check results whose text is already in the plan.

@@ -87,14 +87,7 @@ private:
         return m_changes.dataUnpredicted || affectsSubject(Afterwards::Copies)
             || affectsSubject(Afterwards::SavedCopies) || affectsSubject(Afterwards::Replica);
     }
-    bool changesHaRules() const
-    {
-        using enum VerbKind;
-        static const QList<VerbKind> verbs{
-            FreezeService, ThawService, RecoverService, ManageGuest,  ReleaseGuest,
-            ClearBans,     ArmHa,       ActivateConfig, ProtectGuest, UnprotectGuest};
-        return verbs.contains(m_verb.kind);
-    }
+    bool changesHaRules() const { return entryOf(m_verb.kind).traits.changesHaRules; }
     NodeName nodeWithChange(NodeChange change) const { return m_changes.nodes.key(change); }
     bool nodeMayReturn() const
     {

@@ -17,7 +17,7 @@ namespace
 std::optional<VerbKind> verbKindForCommand(const char *command, const QString &action)
 {
     for (const VerbEntry &verbEntry : allVerbs()) {
-        if (QLatin1StringView(command) + u' ' + action == QLatin1StringView(verbEntry.command))
+        if (QLatin1StringView(command) + u' ' + action == verbEntry.command())
             return verbEntry.kind;
     }
     return std::nullopt;

@@ -153,12 +153,13 @@ private slots:
     void shellCompletionOffersEveryVerb()
     {
         for (const VerbEntry &verb : allVerbs()) {
-            const QStringList words = QString::fromLatin1(verb.command).split(u' ');
+            const QStringList words = verb.command().split(u' ');
             QStringList typed{words.first(), u"duo"_s, u""_s};
             if (words.first() == u"power")
                 typed.insert(2, u"node1"_s);
-            QVERIFY2(words.size() == 1 || completionsFor(typed).contains(words.last()),
-                     verb.command);
+            else if (words.first() == u"conf")
+                typed.removeAt(1);
+            QVERIFY2(words.size() == 1 || completionsFor(typed).contains(words.last()), verb.usage);
         }
     }
 
