@@ -11,6 +11,7 @@
 #include "core/ctl/commands/conf.h"
 #include "core/ctl/commands/guestlist.h"
 #include "core/ctl/commands/incidents.h"
+#include "core/ctl/commands/jobs.h"
 #include "core/ctl/commands/journal.h"
 #include "core/ctl/commands/lint.h"
 #include "core/ctl/commands/parse.h"
@@ -59,15 +60,16 @@ int runWithoutCommand(const QString &name, const CommandLine &line)
 
 QList<Subcommand> subcommands()
 {
-    return {addSubcommand(),          trustSubcommand(),       setupSubcommand(),
-            statusSubcommand(),       problemsSubcommand(),    guestsSubcommand(),
-            tasksSubcommand(),        checkSubcommand(),       watchSubcommand(),
-            riskSubcommand(),         lintSubcommand(),        confSubcommand(),
-            fenceSubcommand(),        bmcSubcommand(),         powerSubcommand(),
-            powerFailureSubcommand(), nodeSubcommand(),        migrateSubcommand(),
-            haSubcommand(),           replicationSubcommand(), replicateSubcommand(),
-            drbdSubcommand(),         splitBrainSubcommand(),  incidentsSubcommand(),
-            journalSubcommand(),      bundleSubcommand(),      parseSubcommand()};
+    return {addSubcommand(),       trustSubcommand(),        setupSubcommand(),
+            statusSubcommand(),    problemsSubcommand(),     jobsSubcommand(),
+            guestsSubcommand(),    tasksSubcommand(),        checkSubcommand(),
+            watchSubcommand(),     riskSubcommand(),         lintSubcommand(),
+            confSubcommand(),      fenceSubcommand(),        bmcSubcommand(),
+            powerSubcommand(),     powerFailureSubcommand(), nodeSubcommand(),
+            migrateSubcommand(),   haSubcommand(),           replicationSubcommand(),
+            replicateSubcommand(), drbdSubcommand(),         splitBrainSubcommand(),
+            incidentsSubcommand(), journalSubcommand(),      bundleSubcommand(),
+            parseSubcommand()};
 }
 
 std::optional<Subcommand> subcommandNamed(const QString &name)

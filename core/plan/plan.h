@@ -175,6 +175,9 @@ struct ActionPlan {
     // Returns the longest failover, or nullopt if it was not measured. Used by the steps that are
     // added to a drill.
     std::function<std::optional<std::chrono::seconds>()> measuredOutage = {};
+    JobIntent job = {};
+    QStringList finishesJobs = {}; // the ids of other jobs that are over once this plan is done
+
     bool blocked() const;
     Impact impact() const { return impactOf(changes); }
     // The first step with an effect that a cancel cannot undo, or -1 if there is none, as with

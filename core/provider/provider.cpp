@@ -7,6 +7,7 @@
 #include "core/provider/drbd9probes.h"
 #include "core/provider/hostprobes.h"
 #include "core/provider/iscsiprobes.h"
+#include "core/provider/jobprobes.h"
 #include "core/provider/lvmprobes.h"
 #include "core/provider/netprobes.h"
 #include "core/provider/qmprobes.h"
@@ -57,6 +58,7 @@ QList<Provider> machineProviders()
         {u"qm"_s, {u"qm"_s}, {u"/etc/pve/.vmlist"_s}, {}, qmProbes},
         // A simulated machine has no operating system of its own.
         {u"host"_s, {}, {u"/proc/self"_s}, {}, hostProbes},
+        {u"jobs"_s, {}, {u"/var/run"_s}, {}, jobProbes},
     };
 }
 } // namespace Core

@@ -94,11 +94,13 @@ void planCluster(const StageRequest &request, ActionPlan &plan)
     if (request.state.isPairUp())
         return planRunningPair(request, plan);
     plan.title = Message::tr("Start the cluster on both nodes");
+    plan.job.formsCluster = true;
     plan.steps = limitUnattendedUpgradesSteps(request.state);
     append(plan.steps, createClusterSteps(request.state));
     addQdeviceStart(request.state, plan);
     plan.changes.othersUnpredicted = hasResources(request.state);
     if (const NodeName joining = nodeJoiningInStandby(request.state); !joining.isEmpty()) {
+        plan.job.formsCluster = false;
         plan.title = Message::tr("Join %1 in standby", {joining.text()});
         warn(plan, "setup.cluster.standby", endStandbyAdvice(joining));
         const MachineSurvey &peer = request.state.of(request.state.spec.peerOf(joining).name);

@@ -3,6 +3,7 @@
 #include "core/setup/stages.h"
 
 #include "core/action/steps/steps.h"
+#include "core/model/health/jobs.h"
 #include "core/setup/hoststeps.h"
 #include "core/setup/reboot.h"
 #include "core/setup/repair/volumesurvey.h"
@@ -62,6 +63,34 @@ void addApplySteps(const Stage &stage, const StageRequest &request, ActionPlan &
         block(plan, "setup.waiting", report.summary);
 }
 
+// "NODE:DEVICE" for a disk replacement, else empty.
+QString newDiskOperand(const Stage &stage, const SetupSpec &spec)
+{
+    for (const SetupNode &node : spec.nodes) {
+        const QString disk = node.settings[newDiskSetting()];
+        if (QLatin1StringView(stage.id) == u"replace-disk" && !disk.isEmpty())
+            return node.name.text() + u':' + disk;
+    }
+    return {};
+}
+
+void describeStageJob(const Stage &stage, StageDirection direction, const StageRequest &request,
+                      ActionPlan &plan)
+{
+    plan.job.subject = QString::fromLatin1(stage.id);
+    plan.job.kind = plan.job.subject == u"replace-disk" ? JobKind::DiskReplacement : JobKind::Setup;
+    plan.job.undoesStage = direction == StageDirection::Undo;
+    plan.job.newDisk = newDiskOperand(stage, request.state.spec);
+    // A console that was killed during the last step leaves the record of a stage that is done.
+    for (const Job &job : jobsOf(request.snapshot)) {
+        const Stage *other = stageNamed(job.intent.subject, platformOf(request.state));
+        if (job.state == JobState::Unfinished && job.intent.kind == JobKind::Setup
+            && !job.intent.undoesStage && other
+            && checkStage(*other, request.state).state == StageState::Done)
+            plan.finishesJobs << job.id();
+    }
+}
+
 // Every stage reads its progress from the machines, so the same command resumes it.
 SafeState resumeStageSafeState(const Stage &stage, StageDirection direction,
                                const SetupState &state)
@@ -72,11 +101,8 @@ SafeState resumeStageSafeState(const Stage &stage, StageDirection direction,
     if (applies && stage.check(state).needsPasswords)
         args << (id == u"second-fencing" ? u"--pdu-password-file"_s : u"--bmc-password-file"_s)
              << u"FILE"_s;
-    for (const SetupNode &node : state.spec.nodes) {
-        const QString disk = node.settings[newDiskSetting()];
-        if (id == u"replace-disk" && !disk.isEmpty() && !args.contains(u"--new-disk"))
-            args << u"--new-disk"_s << node.name.text() + u':' + disk;
-    }
+    if (const QString disk = newDiskOperand(stage, state.spec); !disk.isEmpty())
+        args << u"--new-disk"_s << disk;
     const MessageList title{stage.title};
     return {applies ? Message::tr("the stage “%1” is done", {title})
                     : Message::tr("the stage “%1” is undone", {title}),
@@ -175,6 +201,7 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
         block(plan, "setup.nothing", Message::tr("There is nothing to undo."));
     if (!plan.steps.empty())
         completeSteps(stage, direction, request.state, plan);
+    describeStageJob(stage, direction, request, plan);
     if (plan.verb || plan.blocked())
         return plan;
     if (leavesNodeOutOfService(request.state, plan))

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/stacks.h"
 
+#include "core/action/safety/jobguard.h"
 #include "core/action/safety/safeguards.h"
 #include "core/action/steps/steps.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
@@ -72,7 +73,7 @@ ActionPlan planVerb(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const Stack &stack = stackOf(snapshot);
     if (const PlanOfVerb plan = stack.planOf(verb.kind))
-        return withSafeguards(plan(verb, snapshot), snapshot);
+        return withUnfinishedJobs(withSafeguards(plan(verb, snapshot), snapshot), snapshot);
     ActionPlan plan = planFor(verb, snapshot, Message::tr("Not supported on this cluster type"));
     plan.confirmation = {};
     block(plan, "cluster.kind",

@@ -3,6 +3,7 @@
 #include "core/store/journalentry.h"
 
 #include "core/base/messagejson.h"
+#include "core/model/facts/jobjson.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -121,6 +122,8 @@ JournalEntry journalEntryFromJson(qint64 number, const QJsonObject &json)
     entry.steps = mapJsonArray(json[u"steps"_s], journalStepFromJson);
     entry.reason = json[u"reason"_s].toString();
     entry.userRequest = json[u"wish"_s].toObject();
+    if (json.contains(u"job"_s))
+        entry.job = jobIntentFromJson(json[u"job"_s].toObject());
     return entry;
 }
 
@@ -165,6 +168,8 @@ QByteArray intentLine(const JournalEntry &entry)
         {u"findings"_s, arrayOf(entry.findings, findingJson)},
         {u"steps"_s, arrayOf(entry.steps, stepJson)},
         {u"reason"_s, entry.reason}};
+    if (entry.job)
+        json.insert(u"job"_s, jobIntentToJson(*entry.job));
     if (!entry.userRequest.isEmpty())
         json.insert(u"wish"_s, entry.userRequest);
     return compactJsonLine(json);

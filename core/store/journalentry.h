@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/names.h"
+#include "core/model/facts/jobintent.h"
 #include "core/model/facts/stepeffect.h"
 #include "core/model/health/finding.h"
 #include "core/store/outcome.h"
@@ -59,6 +60,7 @@ struct JournalEntry {
     QDateTime endedAt;
     // The program exited during the action; the outcome was written at the next start.
     bool foundAtStart = false;
+    std::optional<JobIntent> job = {}; // unset in entries of 1.0
     friend bool operator==(const JournalEntry &, const JournalEntry &) = default;
 };
 

@@ -3,6 +3,7 @@
 #include "gui/actions/actioncenter.h"
 
 #include "core/action/engine/planqueries.h"
+#include "core/model/health/jobs.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/repairoffer.h"
 #include "gui/actions/safetyoffers.h"
@@ -154,9 +155,27 @@ void ActionCenter::offer(ActionSheet &sheet, const Core::ActionPlan &plan)
     });
 }
 
+QMap<QString, Core::Job> ActionCenter::actionsOfOthers() const
+{
+    QMap<QString, Core::Job> jobs;
+    for (const auto &[name, cluster] : m_clusters.asKeyValueRange()) {
+        if (cluster.reported
+            && (Core::isUndescribed(*cluster.reported)
+                || cluster.reported->intent.run != cluster.ownRun))
+            jobs.insert(name, *cluster.reported);
+    }
+    return jobs;
+}
+
 void ActionCenter::onSnapshotChanged(const QString &cluster)
 {
     const Core::SnapshotPtr snapshot = m_clusters.value(cluster).facts->snapshot();
+    Cluster &state = m_clusters[cluster];
+    const std::optional<Core::Job> reported = Core::runningAction(*snapshot);
+    if (const ActionRecord *own = runningActionOn(cluster); reported && own && own->step() >= 0)
+        state.ownRun = reported->intent.run;
+    if (std::exchange(state.reported, reported) != reported)
+        emit actionsOfOthersChanged();
     // The tour shows sheets of its own, which have no planner.
     if (m_planner && sheet() && sheet()->cluster() == cluster
         && sheet()->isAwaitingConfirmation()) {

@@ -57,6 +57,8 @@ public:
     void planTask(int id);
 
     int running() const;
+    // By cluster: the actions that the nodes report, where this window is not running one.
+    QMap<QString, Core::Job> actionsOfOthers() const;
     const ActionRecord *
     runningActionOn(const QString &cluster) const; // null if no action is running
     bool hasRunningAction(const QString &cluster) const
@@ -71,6 +73,7 @@ public:
 signals:
     void changed(); // an action began or ended
     void clustersChanged();
+    void actionsOfOthersChanged();
     void showClusterRequested(const QString &cluster); // asks the window to show this cluster
     void auditLogRequested(qint64 entry); // 0 selects the newest entry
 
@@ -78,6 +81,8 @@ private:
     struct Cluster {
         ClusterSource *facts = nullptr;
         Core::ActionSource *actions = nullptr;
+        std::optional<Core::Job> reported = {};
+        QString ownRun = {}; // the nodes still report it for a moment after its end
     };
     struct Entry {
         std::unique_ptr<ActionRecord> record;

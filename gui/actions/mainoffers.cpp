@@ -127,6 +127,8 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::ArmHa;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
+    case Core::Remedy::ResumeJob:
+    case Core::Remedy::AbandonJob:
         break;
     }
     return std::nullopt;

@@ -32,7 +32,9 @@ bool isSameRequest(const Task &a, const Task &b)
 {
     if (a.cluster != b.cluster)
         return false;
-    return a.verb && b.verb ? *a.verb == *b.verb : a.title == b.title;
+    if (a.verb && b.verb)
+        return *a.verb == *b.verb;
+    return a.job.isEmpty() || b.job.isEmpty() ? a.title == b.title : a.job == b.job;
 }
 
 Task taskOf(const Core::JournalEntry &entry)
@@ -43,7 +45,8 @@ Task taskOf(const Core::JournalEntry &entry)
               .verb = Core::requestFromJson(entry.userRequest),
               .at = endedByItself ? entry.endedAt : entry.at,
               .outcome = entry.outcome,
-              .auditId = entry.id};
+              .auditId = entry.id,
+              .job = entry.job ? entry.job->jobId() : QString()};
     QList<Core::StepEffect> effects;
     for (const Core::JournalStep &step : entry.steps)
         effects << step.effect;
@@ -63,7 +66,8 @@ void TaskList::add(ActionRecord &record)
                     .title = record.plan().title,
                     .verb = record.plan().verb,
                     .at = record.beganAt(),
-                    .record = &record};
+                    .record = &record,
+                    .job = record.plan().job.jobId()};
     // A refused attempt changed nothing, so the next attempt replaces it.
     m_tasks.removeIf([&task](const Task &earlier) {
         return earlier.outcome && earlier.outcome->kind == Core::OutcomeKind::Refused

@@ -27,6 +27,7 @@ struct Task {
     QPointer<ActionRecord> record; // null for an earlier session
     qint64 auditId = 0; // set for a task of an earlier session
     Core::Message foundState; // the cluster's state after an interrupted action
+    QString job = {}; // identifies a plan without a verb; empty for an audit entry of 1.0
     bool needsAttention = false;
 };
 

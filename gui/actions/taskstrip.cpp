@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/taskstrip.h"
 
+#include "core/model/health/jobs.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/taskline.h"
 #include "gui/actions/tasklist.h"
@@ -64,6 +65,7 @@ TaskStrip::TaskStrip(const Theme &theme, ActionCenter &center, QWidget *parent)
     connect(m_menu, &QMenu::aboutToShow, this, &TaskStrip::fillMenu);
     connect(&center.tasks(), &TaskList::changed, this, &TaskStrip::refresh);
     connect(&center, &ActionCenter::clustersChanged, this, &TaskStrip::refresh);
+    connect(&center, &ActionCenter::actionsOfOthersChanged, this, &TaskStrip::refresh);
     connect(&theme, &Theme::changed, this, &TaskStrip::refresh);
     whenLanguageChanges(this, [this] { refresh(); });
 }
@@ -86,7 +88,10 @@ void TaskStrip::refresh()
     const QList<Task> unresolved = m_center.tasks().unresolved();
     const QList<Task> running = m_center.tasks().running();
     showUnresolved(unresolved.isEmpty() ? nullptr : &unresolved.first());
-    if (running.isEmpty() && unresolved.isEmpty())
+    const QMap<QString, Core::Job> others = m_center.actionsOfOthers();
+    if (running.isEmpty() && !others.isEmpty())
+        showActionOfOther(others.firstKey(), others.first());
+    else if (running.isEmpty() && unresolved.isEmpty())
         showIdle();
     else
         showRunning(running.isEmpty() ? nullptr : &running.first());
@@ -131,6 +136,18 @@ void TaskStrip::showRunning(const Task *task)
     }
     m_current->setContent(content);
     m_cancel->setText(canCancelWithoutReview(record) ? tr("Cancel") : tr("Cancel…"));
+}
+
+void TaskStrip::showActionOfOther(const QString &cluster, const Core::Job &job)
+{
+    showRunning(nullptr);
+    TaskLine::Content content{TaskLine::Kind::Running,
+                              titleOf({.cluster = cluster, .title = Core::jobTitle(job)}),
+                              Core::rendered(Core::jobStatusText(job))};
+    if (job.step >= 0 && job.step < job.steps)
+        content.fraction = double(job.step) / job.steps;
+    m_current->setContent(content);
+    m_current->show();
 }
 
 void TaskStrip::showIdle()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/facts/job.h"
 #include "gui/base/theme.h"
 
 #include <QWidget>
@@ -28,6 +29,7 @@ private:
     void refresh();
     void showUnresolved(const Task *task);
     void showRunning(const Task *task);
+    void showActionOfOther(const QString &cluster, const Core::Job &job);
     void showIdle();
     void fillMenu();
     void cancel();

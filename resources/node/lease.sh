@@ -2,9 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Usage: lease.sh FILE held
-#        lease.sh FILE take|renew|restore KEY OWNER SECONDS
-#        lease.sh FILE release|undo KEY
+# Usage: lease.sh FILE take|renew|restore KEY OWNER SECONDS JOB
+#        lease.sh FILE release|undo KEY JOB
 #
 # Manages the action lease; see "Locking" in docs/actions.md. The lease has two copies. Only root
 # can create the private folder. Older releases know only the shared one, which holds FILE and
@@ -102,6 +101,12 @@ store()
     printf '%s\n' "$lease" >"$1/action.last"
 }
 
+# The job outlives the lease, so that other consoles learn how it ended.
+publish()
+{
+    [ -z "$1" ] || { printf '%s\n' "$1" >"$private/job.new" && mv -f "$private/job.new" "$private/job"; }
+}
+
 remove()
 {
     load "$1/action"
@@ -112,20 +117,16 @@ remove()
     rm -f "$1/action"
 }
 
-[ "$request" = held ] || [ -d "$private" ] || mkdir -p "$private"
+[ -d "$private" ] || mkdir -p "$private"
 root=$(stat -c %u:%g "$run/.") || exit 3
-if [ "$request" = held ]; then
-    load_lease
-    is_trusted "$folder" && is_unexpired
-    exit
-fi
-
 is_trusted "$private" && create_mutex "$private" && exec 9>>"$private/action.mutex" && flock 9 || exit 3
 remark=''
 secure_shared && lock_shared || remark=unshared
 
 case $request in
 release | undo)
+    load "$private/action"
+    [ "$key" != "$my_key" ] || publish "$4"
     remove "$private"
     [ "$remark" = unshared ] || remove "$shared"
     exit 0
@@ -146,6 +147,7 @@ fi
 
 [ "$key" = "$my_key" ] || start=$(date +%s)
 lease=$(printf '%s\n' "$my_key" $((now + seconds)) "$start" "$my_owner")
+publish "$6"
 store "$private" || exit 3
 # Any account can fill /var/lock. An outdated copy there must not hide the private one.
 if [ "$remark" = unshared ] || ! store "$shared"; then

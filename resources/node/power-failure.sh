@@ -61,6 +61,7 @@ start() {
 # Anything that can hang runs in the background, so that the times are kept.
 timer() {
   echo $$ >"$run/pid"
+  (umask 022 && echo $$ >"$run.pid") # for a read-only login
   { prepare; keep_backups_stopped; } &
   await halt
   halt_node "$1" &
@@ -174,7 +175,7 @@ resume() {
 }
 
 cancel() {
-  rm -f "$run/pid"
+  rm -f "$run/pid" "$run.pid"
   remove_boot_unit
   ! runs_pacemaker || end_overrides
 }

@@ -86,6 +86,7 @@ inline const QList<Arrow> arrows{
       u"core/plan"_s,
       u"core/action"_s,
       u"core/stack/stacks.h"_s,
+      u"core/stack/jobplans.h"_s,
       u"core/stack/resourcetree.h"_s,
       u"core/stack/otherresources.h"_s,
       u"core/stack/pve/clustertasks.h"_s,

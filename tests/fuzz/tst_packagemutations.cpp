@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/updaterecord.h"
 #include "core/stack/corosync/packagechecks.h"
-#include "core/stack/corosync/updaterecord.h"
 #include "tests/testmain.h"
 
 #include <QRandomGenerator>

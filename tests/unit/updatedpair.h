@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/stack/corosync/updaterecord.h"
+#include "core/parse/updaterecord.h"
 #include "core/stack/corosync/updatescripts.h"
 #include "tests/fakecluster/shellenvironment.h"
 #include "tests/unit/pvepair.h"

@@ -60,11 +60,13 @@ template <typename T> Expected<T> waitForJournal(QFuture<Expected<T>> future)
 }
 } // namespace
 
-Expected<void> ActionRecord::recordIntent(const ActionPlan &plan, const QString &reason)
+Expected<void> ActionRecord::recordIntent(const ActionPlan &plan, const JobIntent &job,
+                                          const QString &reason)
 {
     if (!m_setup.journal)
         return {};
     JournalEntry entry = auditEntryForPlan(plan);
+    entry.job = job;
     entry.user = m_setup.user;
     entry.host = m_setup.host;
     entry.cluster = m_setup.cluster;

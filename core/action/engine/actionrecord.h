@@ -19,7 +19,8 @@ public:
 
     bool isRequired() const { return m_setup.needsLocalFiles; }
     // After a Storage error, no command may be sent if the record is required.
-    Expected<void> recordIntent(const ActionPlan &plan, const QString &reason);
+    Expected<void> recordIntent(const ActionPlan &plan, const JobIntent &job,
+                                const QString &reason);
     Expected<void> stepBegan(int step);
     void recordCommand(int step, const CommandTrace &trace);
     // Logs at most one progress report per second, and always the last one.

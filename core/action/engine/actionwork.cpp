@@ -22,7 +22,8 @@ ActionWork::ActionWork(ActionRun &run, QObject &main, ActionReach &reach, const 
     : m_run(run), m_main(main), m_reach(reach), m_cancellation(run.m_cancellation), m_link(&run),
       m_lock(clusterLockSetup(setup, reach)), m_record(setup),
       m_shell(main, reach, m_cancellation->token(), {.closed = m_cancellation->endToken()}),
-      m_lockShell(main, reach, m_cancellation->endToken(), {.closed = m_cancellation->endToken()})
+      m_lockShell(main, reach, m_cancellation->endToken(), {.closed = m_cancellation->endToken()}),
+      m_origin{m_lock.run(), m_lock.owner(), setup.clock->now()}, m_shownOn(reach.latest())
 {
 }
 
@@ -70,6 +71,11 @@ template <typename Call> void ActionWork::post(Call call)
 
 Outcome ActionWork::outcome()
 {
+    // The effects are published with the lease, well before the first of them. An unfinished job
+    // stays unfinished until its plan has been checked again.
+    Job announced = jobOfPlan({m_run.plan(), m_shownOn}, m_origin);
+    announced.intent = {.effects = announced.intent.effects, .run = m_origin.run};
+    m_board.publish(announced);
     const Expected<void> locked = m_lock.acquire(m_lockShell);
     const Outcome outcome
         = locked ? runUnderLock() : Outcome{OutcomeKind::Refused, -1, locked.error()};
@@ -95,14 +101,16 @@ Outcome ActionWork::runUnderLock()
 Outcome ActionWork::runApprovedPlan(const FreshPlan &fresh)
 {
     const ActionPlan &plan = fresh.plan;
-    if (const Expected<void> logged = m_record.recordIntent(plan, m_run.reason()); !logged) {
+    const Job job = jobOfPlan(fresh, m_origin);
+    if (const Expected<void> logged = m_record.recordIntent(plan, job.intent, m_run.reason());
+        !logged) {
         if (m_record.isRequired())
             return {OutcomeKind::Refused, -1, logged.error()};
         note(ActionWarnings::writeWarning(logged.error()));
     }
     for (const Finding &finding : m_lock.notes())
         note(finding);
-    Outcome outcome = runPlan(fresh, *this, *m_cancellation);
+    Outcome outcome = runJob(fresh, job, *this, m_board, *m_cancellation);
     if (outcome.kind == OutcomeKind::Done)
         outcome.result = result(plan);
     // If the program exits midway the entry stays open, and the next start reports it.

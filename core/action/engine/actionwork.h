@@ -6,7 +6,7 @@
 #include "core/action/engine/actionrunner.h"
 #include "core/action/engine/actionshell.h"
 #include "core/action/engine/clusterlock.h"
-#include "core/action/run/runplan.h"
+#include "core/action/engine/nodeboard.h"
 
 #include <QPointer>
 
@@ -58,6 +58,9 @@ private:
     ActionRecord m_record;
     ActionShell m_shell; // used for planning
     ActionShell m_lockShell; // not stopped by a cancel
+    NodeBoard m_board{m_lock, m_lockShell};
+    const JobOrigin m_origin;
+    const SnapshotPtr m_shownOn;
 };
 
 // Whether a step that may be skipped follows the running one.

@@ -89,9 +89,8 @@ Finding leaseFolderWarning(const LeaseReply &reply, const NodeName &node)
 }
 
 // The holder of the lock file may take over leases that an earlier holder left on the nodes.
-QString newLeaseKey(const QString &lockFile)
+QString newLeaseKey(const QString &lockFile, const QString &action)
 {
-    const QString action = QUuid::createUuid().toString(QUuid::Id128);
     if (lockFile.isEmpty())
         return action;
     const QByteArray place = QSysInfo::machineUniqueId() + lockFile.toUtf8();
@@ -120,9 +119,21 @@ QString lockFileOf(const QString &folder, const QString &cluster)
 }
 
 ClusterLock::ClusterLock(Setup setup)
-    : m_setup(std::move(setup)), m_holder{.key = newLeaseKey(m_setup.file), .owner = m_setup.owner},
-      m_state(std::make_shared<LeaseState>(m_setup.clock))
+    : m_setup(std::move(setup)), m_run(QUuid::createUuid().toString(QUuid::Id128)),
+      m_key(newLeaseKey(m_setup.file, m_run)), m_state(std::make_shared<LeaseState>(m_setup.clock))
 {
+}
+
+void ClusterLock::setJob(const QByteArray &job)
+{
+    const std::lock_guard lock(m_jobMutex);
+    m_job = job;
+}
+
+LeaseHolder ClusterLock::holder() const
+{
+    const std::lock_guard lock(m_jobMutex);
+    return {.key = m_key, .owner = m_setup.owner, .job = m_job};
 }
 
 Expected<void> ClusterLock::acquire(ActionShell &shell)
@@ -132,7 +143,7 @@ Expected<void> ClusterLock::acquire(ActionShell &shell)
     if (!done && !m_setup.needsFile) {
         if (done.error().kind == ErrorKind::Storage)
             m_notes << ActionWarnings::writeWarning(done.error());
-        m_holder.key = newLeaseKey({});
+        m_key = m_run;
         done = {};
     }
     for (auto it = m_setup.leases.cbegin(); done && it != m_setup.leases.cend(); ++it)
@@ -170,14 +181,15 @@ Expected<void> ClusterLock::lease(ActionShell &shell, const NodeName &node, cons
     shell.begin(leaseCommandTimeout);
     const LeaseState::Moment requestedAt = m_state->now();
     const Expected<CommandOutput> answer
-        = shell.run(node, leaseCommand(path, m_holder, LeaseRequest::Take));
+        = shell.run(node, leaseCommand(path, holder(), LeaseRequest::Take));
     const LeaseReply reply = answer ? parseLeaseReply(answer->out) : LeaseReply();
     if (reply.kind == LeaseReply::Kind::Held)
         return leaseHeldError(reply, node);
     m_state->record(node, reply, requestedAt);
     const bool taken = reply.kind == LeaseReply::Kind::Granted;
-    // The lease may have been granted even though the reply was lost.
-    if (taken || (!answer && shell.sent()))
+    // The lease may have been granted even though the reply was lost. A node that is off gets the
+    // lease once it has booted.
+    if (taken || !answer)
         m_state->addNode(node);
     if (reply.replacedFolder || reply.unshared)
         m_notes << leaseFolderWarning(reply, node);
@@ -193,7 +205,7 @@ QFuture<bool> ClusterLock::release(QObject &main, ActionReach &reach, const std:
     const LeaseRelease releaseMode = m_acquired ? LeaseRelease::Used : LeaseRelease::Unused;
     QMap<NodeName, Command> commands;
     for (const NodeName &node : m_state->takeNodes())
-        commands.insert(node, releaseCommand(m_setup.leases.value(node), m_holder, releaseMode));
+        commands.insert(node, releaseCommand(m_setup.leases.value(node), holder(), releaseMode));
     const auto completion = std::make_shared<Awaited<bool>>();
     const auto released = std::make_shared<QPromise<bool>>();
     released->start();
@@ -220,7 +232,7 @@ QMap<NodeName, Command> ClusterLock::renewalCommands(const LeaseState::Renewal &
 {
     QMap<NodeName, Command> commands;
     for (const NodeName &node : renewal.nodes)
-        commands.insert(node, leaseCommand(m_setup.leases.value(node), m_holder, renewal.request));
+        commands.insert(node, leaseCommand(m_setup.leases.value(node), holder(), renewal.request));
     return commands;
 }
 

@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <stop_token>
 
@@ -43,6 +44,10 @@ public:
     // future finishes when no release command is pending.
     QFuture<bool> release(QObject &main, ActionReach &reach, const std::stop_token &stop);
     static constexpr std::chrono::milliseconds leaseReleaseTimeout{500};
+    QList<NodeName> nodes() const { return m_setup.leases.keys(); }
+    const QString &owner() const { return m_setup.owner; }
+    const QString &run() const { return m_run; } // the end of the lease's key
+    void setJob(const QByteArray &job); // sent with each later request; any thread
     const QList<Finding> &notes() const { return m_notes; }
 
     // The next two functions block the action's or a step's thread, and fail if the action must not
@@ -61,13 +66,17 @@ public:
     static constexpr std::chrono::seconds leaseRefreshInterval{15};
 
 private:
+    LeaseHolder holder() const;
     Expected<void> lockFile();
     Expected<void> lease(ActionShell &shell, const NodeName &node, const QString &path);
     QMap<NodeName, Command> renewalCommands(const LeaseState::Renewal &renewal) const;
     Expected<void> renewAndWait(QObject &main, ActionReach &reach, const std::stop_token &stop);
 
     const Setup m_setup;
-    LeaseHolder m_holder; // constant once a lease has been requested
+    const QString m_run;
+    QString m_key; // constant once a lease has been requested
+    mutable std::mutex m_jobMutex;
+    QByteArray m_job;
     // Shared with reply handlers that may outlive this object.
     const std::shared_ptr<LeaseState> m_state;
     std::unique_ptr<QLockFile> m_file;

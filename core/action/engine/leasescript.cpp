@@ -37,22 +37,15 @@ QString scriptArgument(LeaseRequest request)
 Command leaseCommand(const QString &path, const LeaseHolder &holder, LeaseRequest request)
 {
     return leaseScriptCommand({path, scriptArgument(request), holder.key, holder.owner,
-                               QString::number(leaseDuration.count())});
+                               QString::number(leaseDuration.count()),
+                               QString::fromUtf8(holder.job)});
 }
 
 Command releaseCommand(const QString &path, const LeaseHolder &holder, LeaseRelease release)
 {
     const bool used = release == LeaseRelease::Used;
-    return leaseScriptCommand(
-        {path, used ? QStringLiteral("release") : QStringLiteral("undo"), holder.key});
-}
-
-Command leaseHeldCommand(const QString &path)
-{
-    Command command
-        = scriptCommand(nodeScript(QStringLiteral("lease.sh")), {path, QStringLiteral("held")});
-    command.timeout = leaseCommandTimeout;
-    return command;
+    return leaseScriptCommand({path, used ? QStringLiteral("release") : QStringLiteral("undo"),
+                               holder.key, QString::fromUtf8(holder.job)});
 }
 
 LeaseReply parseLeaseReply(const QByteArray &output)

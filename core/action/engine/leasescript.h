@@ -18,6 +18,7 @@ constexpr std::chrono::seconds leaseCommandTimeout{5};
 struct LeaseHolder {
     QString key; // WORKSTATION-ACTION; a workstation may take over its own earlier lease
     QString owner; // "user@host", shown to other consoles
+    QByteArray job = {}; // one line, stored beside the lease
 };
 
 enum class LeaseRequest : quint8 {
@@ -32,9 +33,6 @@ enum class LeaseRelease : quint8 {
     Unused, // another node refused the lease, so the node keeps its previous holder
 };
 Command releaseCommand(const QString &path, const LeaseHolder &holder, LeaseRelease release);
-
-// Exits with 0 if any console has an unexpired lease. Writes nothing.
-Command leaseHeldCommand(const QString &path);
 
 struct LeaseReply {
     enum class Kind : quint8 {

@@ -4,6 +4,7 @@
 
 #include "core/action/node/drillsteps.h"
 #include "core/action/node/nodedraft.h"
+#include "core/action/node/secondfaults.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/model/facts/firstof.h"
@@ -189,6 +190,7 @@ ActionPlan planNodeDrill(DrillMethodOf methodOf, const Verb &verb, const Cluster
                    .method = method,
                    .methodOf = methodOf},
                   snapshot);
+    reportSecondFaults(plan);
     return plan;
 }
 } // namespace Core

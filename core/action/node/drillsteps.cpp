@@ -6,8 +6,8 @@
 #include "core/action/node/guestcalls.h"
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/resyncstep.h"
+#include "core/action/node/secondfaults.h"
 #include "core/action/steps/guestplan.h"
-#include "core/base/clock.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/failuremodel.h"
@@ -231,6 +231,10 @@ Expected<void> followFailover(Shell &shell, Test &test)
         const QDateTime at = shell.clock().now();
         test.drill->record(*now, at);
         const Expected<void> seen = checkFailoverComplete(test, *now);
+        Expected<void> starts
+            = checkNoStartHasFailed(test.drill->prediction(), test.survivor, *now);
+        if (!starts && test.method.isFenced(*now))
+            return starts;
         // Report each message only once, because it is logged.
         if (!seen && !(seen.error().what == waitsFor))
             shell.reportProgress({waitsFor = seen.error().what, {}});

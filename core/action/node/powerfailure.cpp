@@ -64,6 +64,7 @@ ActionPlan basePowerFailurePlan(const QList<NodeName> &nodes, const ClusterSnaps
         plan.changes.nodes.insert(node, NodeChange::Leaves);
     // If the plan listed the guests, it would be refused as outdated whenever one of them stopped.
     plan.changes.stopsAllGuests = true;
+    plan.job.kind = JobKind::PowerFailure;
     return plan;
 }
 

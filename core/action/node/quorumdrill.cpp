@@ -4,6 +4,7 @@
 
 #include "core/action/node/drillplan.h"
 #include "core/action/node/drillsteps.h"
+#include "core/action/node/secondfaults.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
 #include "core/model/facts/freshfacts.h"
@@ -139,6 +140,7 @@ ActionPlan planQuorumLoss(const QuorumCut &method, const Verb &verb,
         step.recover
             = [](Shell &shell) { return quorumServerVoteCondition(true)(*shell.freshSnapshot()); };
     }
+    reportSecondFaults(plan);
     return plan;
 }
 } // namespace Core

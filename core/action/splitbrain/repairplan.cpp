@@ -45,6 +45,7 @@ ActionPlan emptyPlan(const Repair &repair, Message title, const ClusterSnapshot 
         {.kind = VerbKind::Repair, .node = repair.victimNode(), .resource = repair.resource()},
         snapshot, std::move(title));
     plan.touches = nodesOf(snapshot);
+    plan.job = {.kind = JobKind::Repair, .subject = repair.resource().text()};
     return plan;
 }
 

@@ -62,6 +62,7 @@ ActionPlan planFor(const Verb &verb, const ClusterSnapshot &snapshot, Message ti
     ActionPlan plan;
     plan.title = std::move(title);
     plan.verb = verb;
+    plan.job.kind = verb.onBattery ? JobKind::PowerFailure : entryOf(verb.kind).traits.job;
     plan.madeFromRevision = snapshot.revision;
     plan.confirmation = {ConfirmationKind::OneClick, {}, false};
     return plan;

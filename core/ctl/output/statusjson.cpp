@@ -3,9 +3,11 @@
 #include "core/ctl/output/statusjson.h"
 
 #include "core/ctl/commands/guestlist.h"
+#include "core/ctl/commands/jobs.h"
 #include "core/ctl/commands/problems.h"
 #include "core/ctl/output/statusfacts.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/nextfailure.h"
@@ -252,6 +254,7 @@ QByteArray statusDocument(const SnapshotStore &store, const Problems &problems, 
          {"incident",
           [&](JsonWriter &to) { to.value(orNull(urgentProblem(problems), writeUrgentProblem)); }},
          {"problems", listOf(problems, writeProblem)},
+         {"jobs", [&](JsonWriter &to) { to.value(listOf(jobsOf(snapshot), writeJob)); }},
          {"machines", listOf(snapshot.machines, withStore(writeMachine))},
          {"links", listOf(snapshot.links, withStore(writeLink))},
          {"services", [&](JsonWriter &to) { writeServices(to, store); }},

@@ -5,6 +5,7 @@
 #include "core/ctl/output/guesttext.h"
 #include "core/ctl/output/texttable.h"
 #include "core/model/health/health.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/nextfailure.h"
@@ -248,6 +249,8 @@ QString statusText(const SnapshotStore &store, const Problems &problems, const Q
         + u'\n' + wrappedTable(machines, statusWidth)
         + statusGuestsText(guestsOf(snapshot), verbosity) + u'\n'
         + statusProblemsText(problems, verbosity);
+    if (const std::optional<Job> job = runningAction(snapshot))
+        text += rendered(runningJobText(*job)).simplified() + u'\n';
     if (verbosity == Verbosity::Normal)
         return text + adviceCountText(problems);
     text += failuresText(health, snapshot) + risksText(health);

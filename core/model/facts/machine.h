@@ -13,6 +13,7 @@
 #include "core/model/facts/guestneed.h"
 #include "core/model/facts/guesttask.h"
 #include "core/model/facts/hostsettings.h"
+#include "core/model/facts/job.h"
 #include "core/model/facts/linkstats.h"
 #include "core/model/facts/pacemakerconfig.h"
 #include "core/model/facts/pacemakerfencer.h"
@@ -262,6 +263,7 @@ struct Machine {
     Observed<DrbdLog> drbdLog;
     Observed<SplitPolicies> splitPolicies;
     Observed<RepairRecords> repairRecords;
+    Observed<NodeJobs> jobs;
     Observed<FileSystems> fileSystems;
     Observed<GuestTasks> guestTasks;
     Observed<QList<Vm>> vms;

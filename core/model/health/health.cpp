@@ -8,6 +8,7 @@
 #include "core/model/health/dataproblems.h"
 #include "core/model/health/failoverproblems.h"
 #include "core/model/health/guestproblems.h"
+#include "core/model/health/jobproblems.h"
 #include "core/model/health/nodeproblems.h"
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/verdicts.h"
@@ -101,6 +102,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     Problems problems = m_guestProblems + lostQuorumProblems(snapshot, context.now)
         + failoverProblems(m_failures, predicted, m_guests)
         + nodeProblems(snapshot, m_guests, context.now) + m_otherProblems + context.remembered;
+    applyJobs(problems, snapshot);
     Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
                   .data = withOtherDataProblems(
                       worstProblemVerdict(problems, VerdictKind::Data, m_goodData), problems),

@@ -32,6 +32,9 @@ constexpr std::array problemKindCodes{
     KindCode{ProblemKind::SwitchedOff, "node.poweredOff"},
     KindCode{ProblemKind::RepairUnfinished, "repair.unfinished"},
     KindCode{ProblemKind::SavedCopy, "repair.copy"},
+    KindCode{ProblemKind::PowerFailure, "job.powerFailure"},
+    KindCode{ProblemKind::JobUnfinished, "job.unfinished"},
+    KindCode{ProblemKind::JobUnreadable, "job.unreadable"},
     KindCode{ProblemKind::NewerWrites, "data.newerWrites"},
     KindCode{ProblemKind::NodeUnreachable, "node.unreachable"},
     KindCode{ProblemKind::ClusterUnreachable, "cluster.unreachable"},
@@ -113,7 +116,7 @@ QString problemTopicOf(const QString &id)
     const qsizetype colon = id.indexOf(u':');
     const QString subject = colon < 0 ? QString() : id.mid(colon);
     for (const QLatin1StringView part :
-         {"backup."_L1, "node."_L1, "pool."_L1, "replica."_L1, "replication."_L1}) {
+         {"backup."_L1, "job."_L1, "node."_L1, "pool."_L1, "replica."_L1, "replication."_L1}) {
         if (id.startsWith(part))
             return part + subject;
     }

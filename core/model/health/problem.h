@@ -22,6 +22,7 @@ enum class ProblemKind : quint8 {
     // The following kinds can have a summary for the banner, which shows the first of the most
     // severe ones.
     RunsTwice,
+    PowerFailure,
     QuorumLost,
     FencingFails, // the lost node cannot be fenced, so no guest restarts
     FenceLoop,
@@ -37,6 +38,7 @@ enum class ProblemKind : quint8 {
     RepairUnfinished,
     SavedCopy,
     NewerWrites, // left on the old node by a failover to a ZFS replica
+    JobUnfinished,
 
     NodeUnreachable, // unreachable from this computer only
     ClusterUnreachable,
@@ -77,6 +79,7 @@ enum class ProblemKind : quint8 {
     DesignRisk,
     RestartPending,
     FailoverUntested,
+    JobUnreadable,
 
     Check // any other check result; has the code of its check
 };
@@ -93,7 +96,9 @@ enum class Remedy : quint8 {
     RestartDaemons,
     RunDrill,
     EndMaintenance, // ends the maintenance of a node
-    ArmHa // applies to the whole cluster
+    ArmHa, // applies to the whole cluster
+    ResumeJob, // the subject is the job's id; it can also be abandoned
+    AbandonJob
 };
 
 template <>
@@ -107,7 +112,9 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "restart-services",
                                                      "test-power-loss",
                                                      "end-maintenance",
-                                                     "arm-ha"};
+                                                     "arm-ha",
+                                                     "resume-job",
+                                                     "abandon-job"};
 
 // A user's decision to accept a problem. It silences the alerts but changes no verdict.
 struct Acceptance {

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/autodiscard.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/savedcopies.h"
 #include "core/model/health/verdicts.h"
 
@@ -54,6 +55,9 @@ Verdict savedCopyVerdict(const SavedVersion &version)
 
 Message remainingRepairText(const RepairRecord &record, const ClusterSnapshot &snapshot)
 {
+    const std::optional<Job> action = runningAction(snapshot);
+    if (action && (isUndescribed(*action) || action->intent.subject == record.resource.text()))
+        return runningJobText(*action);
     QStringList guests;
     for (const StoppedGuest &guest : record.stopped) {
         if (!isRunningAnywhere(guest.id, snapshot))
@@ -61,9 +65,8 @@ Message remainingRepairText(const RepairRecord &record, const ClusterSnapshot &s
     }
     // Before the discard stage, a new plan can take over the unfinished repair.
     const Message advice = record.stage < RepairStage::Discarding
-        ? Message::tr("Restart the repair or finish it with the same options, unless another "
-                      "administrator is running it.")
-        : Message::tr("Finish the repair, unless another administrator is running it.");
+        ? Message::tr("Restart the repair or finish it with the same options.")
+        : Message::tr("Finish the repair.");
     if (guests.isEmpty())
         return advice;
     return Message::tr("Stopped guests: %1. %2",

@@ -143,6 +143,7 @@ void planPveCluster(const StageRequest &request, ActionPlan &plan)
         return planRunningPair(request, plan);
     const NodeName founder = clusterCreatorNode(state);
     const NodeName joining = state.spec.peerOf(founder).name;
+    plan.job.formsCluster = true;
     plan.title = Message::tr("Form a cluster of %1 and %2", {founder.text(), joining.text()});
     plan.confirmation = {ConfirmationKind::TypeName, joining.text(), false};
     plan.changes.nodes.insert(joining, NodeChange::Joins);

@@ -197,6 +197,7 @@ void planCman(const StageRequest &request, ActionPlan &plan)
         plan.steps.push_back(startCmanOnNodesStep(state, stopped));
     if (state.of(second).has("cluster-conf"))
         return;
+    plan.job.formsCluster = true;
     plan.title = Message::tr("Create the cluster %1", {state.spec.clusterName});
     plan.confirmation = {ConfirmationKind::TypeName, second.text(), false};
     warn(plan, "setup.cluster.join",

@@ -44,7 +44,7 @@ ActionPlan withUpdateSteps(UpdateDraft draft)
             plan.changes.nodes.insert(turn.node, NodeChange::ServesAgain);
     }
     plan.changes.failoverUnpredicted = true; // the steps wait for failover
-    plan.steps = updateSteps(*draft.stack, draft.record, draft.turns, draft.snapshot);
+    addUpdateSteps(plan, *draft.stack, draft.record, draft.turns, draft.snapshot);
     return plan;
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/stack/corosync/updaterecord.h"
+#include "core/parse/updaterecord.h"
 #include "core/stack/corosync/updatestack.h"
 
 // The parts of a rolling update that take a node out of service and put it back. Each can be

@@ -16,7 +16,8 @@ state=$R/var/lib/binome/update run=$R/run/binome log=$R/var/lib/binome/update/lo
 upgrading() { [ -e "$run/update.lock" ] && ! flock -n -s "$run/update.lock" true; }
 )sh";
 
-constexpr auto recordWrite = R"sh(mkdir -p "$state" && cat >"$state/record.new" &&
+// A read-only login must be able to read the record.
+constexpr auto recordWrite = R"sh(umask 022; mkdir -p "$state" && cat >"$state/record.new" &&
 sync "$state/record.new" && mv "$state/record.new" "$state/record" && sync "$state")sh";
 
 Command updateScript(const QByteArray &script, const QString &shownAs,

@@ -159,10 +159,36 @@ void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const Up
         return moveGuestsBack(shell, stack, record);
     }));
 }
+
+// Each node is away only from its reboot, the last step of its upgrade, until its return.
+ExpectedEffects effectsOfUpdateTurn(const UpdateRecord &record, int firstStep, int returnStep)
+{
+    ExpectedEffect reboot = nodeAbsenceEffect(record.node.text(), EffectEnd::WithAction);
+    reboot.firstStep = std::max(firstStep, returnStep - 1);
+    reboot.lastStep = returnStep;
+    // A package may restart the cluster services.
+    const ExpectedEffect restart{.codes = {u"node.lost"_s, u"quorum.lost"_s},
+                                 .subjects = reboot.subjects,
+                                 .limit = nodeReturnsWithin,
+                                 .firstStep = firstStep + 1,
+                                 .lastStep = returnStep};
+    const ExpectedEffect alone{
+        .codes = {u"failover."_s}, .firstStep = firstStep, .lastStep = returnStep};
+    ExpectedEffect staying{
+        .codes = {u"guest.down"_s}, .firstStep = firstStep, .lastStep = returnStep};
+    for (const auto &[id, guest] : record.guests.asKeyValueRange()) {
+        if (guest.stays && guest.home == record.node)
+            staying.guests << id;
+    }
+    ExpectedEffects effects{reboot, restart, alone};
+    if (!staying.guests.isEmpty())
+        effects << staying;
+    return effects;
+}
 } // namespace
 
-std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &record,
-                              const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot)
+void addUpdateSteps(ActionPlan &plan, const UpdateStack &stack, const UpdateRecord &record,
+                    const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot)
 {
     std::vector<Step> steps;
     for (const UpdateTurn &turn : turns) {
@@ -180,8 +206,10 @@ std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &reco
         UpdateRecord progress = record;
         progress.node = turn.node;
         progress.phase = turn.from;
+        const int firstStep = int(steps.size());
         if (turn.from == UpdatePhase::Upgrading)
             addUpgradeSteps(steps, stack, progress, turn.survey.changes);
+        plan.job.effects << effectsOfUpdateTurn(progress, firstStep, int(steps.size()));
         progress.phase = UpdatePhase::Returning;
         addReturnSteps(steps, stack, progress);
     }
@@ -196,7 +224,7 @@ std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &reco
                 Message::tr("Both nodes are updated and in service"), resume, snapshot);
     }
     steps[firstChange].info.pointOfNoReturn = true;
-    return steps;
+    plan.steps = std::move(steps);
 }
 
 Step removeUpdateRecordStep(const QList<NodeName> &nodes)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/stack/corosync/updaterecord.h"
+#include "core/parse/updaterecord.h"
 #include "core/stack/corosync/updatestack.h"
 
 namespace Core
@@ -15,7 +15,7 @@ struct UpdateTurn {
 };
 
 // `record` provides the guests and modules. `stack` must outlive the steps.
-std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &record,
-                              const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot);
+void addUpdateSteps(ActionPlan &plan, const UpdateStack &stack, const UpdateRecord &record,
+                    const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot);
 Step removeUpdateRecordStep(const QList<NodeName> &nodes);
 } // namespace Core

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/stack/corosync/updaterecord.h"
+#include "core/parse/updaterecord.h"
 #include "core/stack/corosync/updatestack.h"
 
 // The parts of a rolling update that change the software of a drained node. Each can be repeated.

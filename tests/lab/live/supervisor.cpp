@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <ctime>
+#include <filesystem>
 #include <thread>
 
 namespace Lab
@@ -176,6 +177,10 @@ void Supervisor::stopMachine(Machine &machine)
             victims.push_back(process);
     }
     killAll(victims);
+    for (const char *inMemory : {"/var/lock/binome", "/var/run/binome-lease"}) {
+        std::error_code error;
+        std::filesystem::remove_all(machine.site.root + inMemory, error);
+    }
     machine.sshd = -1;
     machine.relay->setRelayMode(relayModeFor(machine.site.name));
     machine.relay->serverDied();

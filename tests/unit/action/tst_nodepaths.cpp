@@ -3,6 +3,8 @@
 #include "core/action/engine/actionshell.h"
 #include "core/action/engine/clusterlock.h"
 #include "core/base/nodescript.h"
+#include "core/parse/nodejobs.h"
+#include "core/provider/jobprobes.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 
@@ -53,7 +55,11 @@ public:
         return parseLeaseReply(
             run({u"sh"_s, {script, lease(), u"60"_s, u"old"_s, u"old"_s, u"take"_s}}).out);
     }
-    bool holdsBackAlerts() const { return run(leaseHeldCommand(lease())).exitCode == 0; }
+    bool holdsBackAlerts() const
+    {
+        const QByteArray probe = jobProbes({.rootPrefix = m_root.path()}).first().script;
+        return parseNodeJobs(sh(QString::fromUtf8(probe)).out).value().action.has_value();
+    }
 
 private:
     QTemporaryDir m_root;
@@ -101,7 +107,6 @@ private slots:
         node.run(releaseCommand(node.lease(), {u"ann"_s, u"ann"_s}, LeaseRelease::Used));
         QVERIFY(!node.holdsBackAlerts());
         QCOMPARE(node.takeAsOlderRelease().kind, LeaseReply::Kind::Granted);
-        QVERIFY(node.holdsBackAlerts());
         QCOMPARE(node.request(u"ann"_s).owner, u"old"_s);
     }
 

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/jobproblems.h"
+
+#include "core/base/command.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/jobs.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QString jobCommand(const QString &action, const Job &job)
+{
+    return QString::fromUtf8(
+        shellLine({u"binomectl"_s, {u"jobs"_s, u"CLUSTER"_s, action, job.id()}}));
+}
+
+Problem jobProblem(ProblemKind kind, const Job &job, const ClusterSnapshot &snapshot)
+{
+    Problem problem{.kind = kind,
+                    .subject = job.id(),
+                    .title = jobTitle(job),
+                    .consequence = jobStatusText(job),
+                    .node = job.node};
+    for (const NodeFact<NodeJobs> &node : reportsOfFact(snapshot, &Machine::jobs)) {
+        if (firstWith(node.reported.records, &Job::id, job.id()))
+            problem.evidence << node.evidence;
+    }
+    return problem;
+}
+
+Problem unfinishedJobProblem(const Job &job, const ClusterSnapshot &snapshot)
+{
+    Problem problem = jobProblem(ProblemKind::JobUnfinished, job, snapshot);
+    problem.title = problem.summary = unfinishedJobTitle(job);
+    problem.consequence
+        = Message::tr("%1. %2", {MessageList{job.title}, MessageList{problem.consequence}});
+    problem.nextStep = resumeOrAbandonAdvice(job);
+    problem.remedy = Remedy::ResumeJob;
+    return problem;
+}
+
+Problem unreadableJobProblem(const Job &job, const ClusterSnapshot &snapshot)
+{
+    Problem problem = jobProblem(ProblemKind::JobUnreadable, job, snapshot);
+    problem.nextStep = Message::tr(
+        "Finish the job with the release that started it, or delete the record with “%1”",
+        {jobCommand(u"abandon"_s, job)});
+    problem.remedy = Remedy::AbandonJob;
+    return problem;
+}
+
+// Nobody is watching when a UPS starts this job.
+Problem powerFailureProblem(const Job &job, const ClusterSnapshot &snapshot)
+{
+    Problem problem = jobProblem(ProblemKind::PowerFailure, job, snapshot);
+    problem.state = VerdictState::Bad;
+    problem.summary = problem.title;
+    problem.consequence = Message::tr(
+        "A power failure was reported. All guests and both nodes are being shut down");
+    problem.nextStep = Message::tr("Restore the power, then check that both nodes start");
+    return problem;
+}
+
+void noteRunningJob(Problems &problems, const Job &job)
+{
+    const Message status = runningJobText(job);
+    for (Problem &problem : problems) {
+        const auto expects = [&](const ExpectedEffect &effect) {
+            return effect.firstStep <= job.step && job.step <= effect.lastStep
+                && effect.matches(problem.id(), problem.guest);
+        };
+        if (problem.isAdvice() || problem.isPassing
+            || std::ranges::none_of(job.intent.effects, expects))
+            continue;
+        problem.nextStep = status;
+        problem.remedy = Remedy::None;
+    }
+}
+} // namespace
+
+void applyJobs(Problems &problems, const ClusterSnapshot &snapshot)
+{
+    for (const Job &job : jobsOf(snapshot)) {
+        if (job.state == JobState::Unreadable)
+            problems << unreadableJobProblem(job, snapshot);
+        else if (job.state == JobState::Running && job.file.isEmpty())
+            noteRunningJob(problems, job);
+        else if (job.state == JobState::Running)
+            problems << powerFailureProblem(job, snapshot);
+        else if (job.intent.kind != JobKind::Repair) // a repair has its own problem
+            problems << unfinishedJobProblem(job, snapshot);
+    }
+}
+
+Message unfinishedJobTitle(const Job &job)
+{
+    switch (job.intent.kind) {
+    case JobKind::Update:
+        return Message::tr("Update not finished");
+    case JobKind::ClusterStop:
+        return Message::tr("Cluster stop or start not finished");
+    case JobKind::PowerFailure:
+        return Message::tr("Restart after power failure not finished");
+    case JobKind::Drill:
+        return Message::tr("Drill not finished");
+    case JobKind::Setup:
+        return Message::tr("Setup stage not finished");
+    case JobKind::DiskReplacement:
+        return Message::tr("Disk replacement not finished");
+    case JobKind::Repair:
+        return Message::tr("Repair of %1 is not finished", {job.intent.subject});
+    case JobKind::Action:
+        break;
+    }
+    return jobTitle(job);
+}
+
+Message resumeOrAbandonAdvice(const Job &job)
+{
+    return Message::tr("Resume or abandon the job from the Problems page, or run “%1”",
+                       {jobCommand(u"resume"_s, job)});
+}
+} // namespace Core

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/facts/clustersnapshot.h"
+#include "core/model/health/problem.h"
+
+namespace Core
+{
+// Adds the problems of unfinished and unattended jobs. The advice of a problem that a running job
+// expects is replaced, because following it would interfere with the job.
+void applyJobs(Problems &problems, const ClusterSnapshot &snapshot);
+
+Message unfinishedJobTitle(const Job &job);
+Message resumeOrAbandonAdvice(const Job &job);
+} // namespace Core

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/facts/clustersnapshot.h"
+
+// The jobs of a cluster, merged from the reports of its nodes.
+namespace Core
+{
+Jobs reportedActions(const ClusterSnapshot &snapshot); // the last one of each node; may have ended
+std::optional<Job> runningAction(const ClusterSnapshot &snapshot);
+// Whether the action is that of another release, which publishes only its owner.
+inline bool isUndescribed(const Job &action)
+{
+    return action.intent.run.isEmpty();
+}
+
+Jobs jobsOf(const ClusterSnapshot &snapshot); // the running, unfinished and unreadable ones
+
+Message jobTitle(const Job &job);
+Message jobStatusText(const Job &job); // who runs it since when, and how far it is
+Message runningJobText(const Job &job); // the title and the status
+} // namespace Core

@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/jobplans.h"
+
+#include "core/action/run/jobrecord.h"
+#include "core/action/safety/defaultsafestates.h"
+#include "core/action/safety/safestate.h"
+#include "core/action/steps/testedstep.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/membership.h"
+#include "core/model/health/jobs.h"
+#include "core/stack/stacks.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+ActionPlan emptyJobPlan(Message title, const QString &id, const ClusterSnapshot &snapshot)
+{
+    return {.title = std::move(title),
+            .touches = nodesOf(snapshot),
+            .confirmation = {ConfirmationKind::OneClick},
+            .madeFromRevision = snapshot.revision,
+            .job = {.subject = id}};
+}
+
+// Blocks the plan and returns nullopt unless the job waits for a decision.
+std::optional<Job> findStoppedJob(ActionPlan &plan, const QString &id,
+                                  const ClusterSnapshot &snapshot)
+{
+    const Jobs jobs = jobsOf(snapshot);
+    const Job *job = firstWith(jobs, &Job::id, id);
+    if (!job)
+        block(plan, "job.none",
+              Message::tr("The cluster has no unfinished job with the ID %1", {id}));
+    else if (job->state == JobState::Running)
+        block(plan, "job.running", jobStatusText(*job));
+    else
+        return *job;
+    return std::nullopt;
+}
+
+void addRecordRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &snapshot)
+{
+    // That record is a script, which also undoes what it has prepared.
+    const Command remove = job.intent.kind == JobKind::PowerFailure
+        ? visibleScript(R"(sh "$BINOME_ROOT$1" cancel)", {job.file})
+        : removeJobRecordCommand(job.file);
+    QList<MachineCommand> commands;
+    for (const NodeName &node : nodesOf(snapshot)) {
+        const NodeJobs *jobs = freshFact(snapshot, node, &Machine::jobs);
+        if (!jobs)
+            warn(plan, "job.unreachable",
+                 Message::tr("%1 cannot be read. If it has a copy of the record, the job will be "
+                             "listed again when the node returns",
+                             {node.text()}));
+        if (!jobs || !firstWith(jobs->records, &Job::file, job.file))
+            continue;
+        commands.append({node, remove});
+    }
+    const auto isGone = [commands, file = job.file](const ClusterSnapshot &now) {
+        return std::ranges::all_of(commands, [&](const MachineCommand &sent) {
+            const NodeJobs *jobs = freshFact(now, sent.on, &Machine::jobs);
+            return jobs && !firstWith(jobs->records, &Job::file, file);
+        });
+    };
+    Step step = stepWithStateTests(
+        {.title = Message::tr("Remove the progress record from the nodes")}, commands, {});
+    step.verify = [gone = conditionFrom(isGone, Message::tr("%1 was not changed.", {job.file}))](
+                      Shell &shell) { return awaitCondition(shell, gone); };
+    plan.steps.push_back(step);
+}
+
+ActionPlan finishingJob(ActionPlan plan, const QString &id)
+{
+    plan.finishesJobs << id;
+    plan.findings.removeIf([](const Finding &finding) {
+        return finding.id == u"job.unfinished" && finding.severity == Severity::Warning;
+    });
+    return withCompletion(
+        std::move(plan), [id](const ActionPlan &completed) { return finishingJob(completed, id); });
+}
+
+// The failure is never caused again: what remains is to bring both nodes back.
+ActionPlan planEndOfDrill(ActionPlan plan, const Job &job, const ClusterSnapshot &snapshot)
+{
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (inServiceCondition(node)(snapshot))
+            continue;
+        const Verb powerOn{VerbKind::PowerOn, node};
+        return finishingJob(
+            planVerb(adaptSafeState({.verb = powerOn}, snapshot).verb.value_or(powerOn), snapshot),
+            job.id());
+    }
+    if (expectsQuorumServer(snapshot) && countNodesByServerVote(snapshot, false) > 0) {
+        block(plan, "job.vote",
+              Message::tr("A node has no vote from the quorum server. The drill restores the "
+                          "connection by itself within a few minutes"));
+        return plan;
+    }
+    note(plan, "job.over",
+         Message::tr("Both nodes are back in service. The drill has no result, so run it again to "
+                     "test the failover"));
+    addRecordRemoval(plan, job, snapshot);
+    return plan;
+}
+} // namespace
+
+ActionPlan planJobResumption(const QString &id, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = emptyJobPlan(Message::tr("Resume the job “%1”", {id}), id, snapshot);
+    const std::optional<Job> job = findStoppedJob(plan, id, snapshot);
+    if (!job)
+        return plan;
+    const JobKind kind = job->intent.kind;
+    const std::optional<Verb> verb = requestFromJson(job->request);
+    if (job->state == JobState::Unreadable) {
+        block(plan, "job.unreadable", jobStatusText(*job));
+        return plan;
+    }
+    if (kind == JobKind::Update)
+        return planVerb({VerbKind::UpdateNodes, job->node}, snapshot);
+    if (kind == JobKind::ClusterStop && verb && entryOf(verb->kind).traits.job == kind)
+        return planVerb(*verb, snapshot);
+    if (kind == JobKind::PowerFailure)
+        return planVerb({VerbKind::ColdStart, nodesOf(snapshot).value(0)}, snapshot);
+    if (kind == JobKind::Drill)
+        return planEndOfDrill(plan, *job, snapshot);
+    block(plan, "job.elsewhere",
+          Message::tr("Run “%1” again to resume this job", {MessageList{job->title}}));
+    return plan;
+}
+
+ActionPlan planJobAbandonment(const QString &id, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = emptyJobPlan(Message::tr("Abandon the job “%1”", {id}), id, snapshot);
+    const std::optional<Job> job = findStoppedJob(plan, id, snapshot);
+    if (!job)
+        return plan;
+    if (job->intent.kind == JobKind::Repair) {
+        block(plan, "job.repair",
+              Message::tr("A repair cannot be abandoned, because its record keeps guests from "
+                          "starting on old data. Finish it instead"));
+        return plan;
+    }
+    if (job->state == JobState::Unreadable)
+        warn(plan, "job.unreadable", jobStatusText(*job));
+    if (job->leavesNodeUnfit)
+        warn(plan, "job.unfit",
+             Message::tr("%1 may be partly upgraded. Check its packages before it runs guests",
+                         {job->node.text()}));
+    if (job->state == JobState::Unreadable || job->leavesNodeUnfit)
+        plan.confirmation = {ConfirmationKind::TypeName, job->node.text()};
+    warn(plan, "job.abandoned",
+         Message::tr("The remaining steps will not run, and completed steps will not be undone"));
+    addRecordRemoval(plan, *job, snapshot);
+    return plan;
+}
+} // namespace Core

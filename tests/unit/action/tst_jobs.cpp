@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/run/nestedplan.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/health/jobs.h"
+#include "core/parse/nodejobs.h"
+#include "core/provider/jobprobes.h"
+#include "core/stack/jobplans.h"
+#include "tests/fakecluster/fakeshell.h"
+#include "tests/testmain.h"
+#include "tests/unit/actionconsoles.h"
+#include "tests/unit/provensample.h"
+
+#include <QProcess>
+
+using namespace ActionTests;
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// As 1.0 wrote it.
+const QByteArray failedUpdate
+    = R"({"first":"node2","formatVersion":1,"guests":[],"modules":{},"node":"node2","phase":"upgrading"})";
+
+// The real scripts run in the folders of two nodes.
+struct JobNodes : Nodes {
+
+    void write(const QString &file, const QByteArray &text) const
+    {
+        QFile record(reach.roots.value(node1) + file);
+        QDir().mkpath(QFileInfo(record).path());
+        QVERIFY(record.open(QIODevice::WriteOnly));
+        record.write(text);
+    }
+
+    ClusterSnapshot poll() const
+    {
+        ClusterSnapshot snapshot = Sample::proven();
+        for (const NodeName &node : {node1, node2}) {
+            QProcess probe;
+            probe.start(
+                u"sh"_s,
+                {u"-c"_s, QString::fromUtf8(jobProbes(reach.context(node)).first().script)});
+            probe.waitForFinished(-1);
+            snapshot.machines[node].jobs.value = parseNodeJobs(probe.readAll()).value();
+        }
+        return snapshot;
+    }
+
+    Problem problem(ProblemKind kind) const
+    {
+        const Problems problems = healthOf(poll()).problems;
+        const Problem *found = firstWith(problems, &Problem::kind, kind);
+        return found ? *found : Problem();
+    }
+
+    OutcomeKind runStage(const std::function<Expected<void>(Shell &)> &work)
+    {
+        reach.snap = [snapshot = poll()] { return snapshot; };
+        Console ann(*this, u"ann"_s);
+        ann.plan.job = {JobKind::Setup, u"fencing"_s};
+        ann.during = work;
+        const OutcomeKind kind = ann.done().kind;
+        return QTest::qWaitFor([&] { return ann.runner.released().isFinished(); }, patience)
+            ? kind
+            : OutcomeKind::Unknown;
+    }
+};
+
+Expected<void> failingWork(Shell & /*shell*/)
+{
+    return failure(ErrorKind::CommandFailed, message("no space left"));
+}
+} // namespace
+
+class TstJobs : public QObject
+{
+    Q_OBJECT
+private slots:
+    void anotherConsoleSeesWhoRunsWhat()
+    {
+        JobNodes nodes;
+        Jobs seen;
+        const auto look = [&](Shell &) {
+            seen = jobsOf(nodes.poll());
+            return Expected<void>();
+        };
+        QCOMPARE(nodes.runStage(look), OutcomeKind::Done);
+        QCOMPARE(seen.size(), 1);
+        QCOMPARE(seen.first().state, JobState::Running);
+        QCOMPARE(seen.first().owner, u"ann@desk"_s);
+        QCOMPARE(logText(seen.first().title), u"do it"_s);
+        QCOMPARE(jobsOf(nodes.poll()).size(), 0);
+        QCOMPARE(reportedActions(nodes.poll()).value(0).state, JobState::Done);
+    }
+
+    void aFailedJobIsAProblemUntilItIsDone()
+    {
+        JobNodes nodes;
+        QCOMPARE(nodes.runStage(failingWork), OutcomeKind::Failed);
+        QCOMPARE(nodes.problem(ProblemKind::JobUnfinished).id(), u"job.unfinished:setup-fencing"_s);
+        QVERIFY(!planJobAbandonment(u"setup-fencing"_s, nodes.poll()).blocked());
+        QCOMPARE(nodes.runStage(ok), OutcomeKind::Done);
+        QCOMPARE(jobsOf(nodes.poll()).size(), 0);
+        QVERIFY(planJobAbandonment(u"setup-fencing"_s, nodes.poll()).blocked());
+    }
+
+    void anUnreadableRecordIsNamedAndKept_data()
+    {
+        QTest::addColumn<QByteArray>("text");
+        QTest::newRow("empty") << QByteArray();
+        QTest::newRow("zeros") << QByteArray(4096, '\0');
+        QTest::newRow("huge") << QByteArray(5'000'000, '[');
+        QTest::newRow("other lines") << QByteArray("{\npower-failure\nlease a 1 b\n");
+        QTest::newRow("newer") << QByteArray(
+            R"({"formatVersion":2,"intent":{"kind":"setup","subject":"fencing"}})");
+    }
+
+    void anUnreadableRecordIsNamedAndKept()
+    {
+        QFETCH(QByteArray, text);
+        JobNodes nodes;
+        const QString file = u"/var/lib/binome/jobs/setup-fencing.json"_s;
+        nodes.write(file, text);
+        QCOMPARE(nodes.runStage(ok), OutcomeKind::Done);
+        QCOMPARE(jobsOf(nodes.poll()).size(), 1);
+        QVERIFY(logText(nodes.problem(ProblemKind::JobUnreadable).consequence).contains(file));
+        QVERIFY(planJobResumption(u"setup-fencing"_s, nodes.poll()).blocked());
+        QCOMPARE(planJobAbandonment(u"setup-fencing"_s, nodes.poll()).confirmation.kind,
+                 ConfirmationKind::TypeName);
+    }
+
+    void anUpdateOfTheFirstReleaseRunsOnlyUnderItsLease()
+    {
+        const JobNodes nodes;
+        nodes.write(QString::fromLatin1(updateRecordFile), failedUpdate);
+        const QString lease = u"/var/run/binome-lease/action"_s;
+        nodes.write(lease, nodes.heldUntil(Nodes::uptime() + 500));
+        QCOMPARE(jobsOf(nodes.poll()).size(), 1);
+        QCOMPARE(jobsOf(nodes.poll()).first().owner, u"bob@office"_s);
+        for (const qint64 offset : {-1, 1'000'000}) {
+            nodes.write(lease, nodes.heldUntil(Nodes::uptime() + offset));
+            QCOMPARE(nodes.problem(ProblemKind::JobUnfinished).subject, u"update"_s);
+        }
+    }
+
+    void aPartlyUpgradedNodeTakesGuestsOnlyInAnEmergency()
+    {
+        const JobNodes nodes;
+        const Verb relocate{.kind = VerbKind::Relocate, .target = node2, .vmid = 100};
+        QVERIFY(!planVerb(relocate, nodes.poll()).blocked());
+        nodes.write(QString::fromLatin1(updateRecordFile), failedUpdate);
+        QVERIFY(planVerb(relocate, nodes.poll()).blocked());
+        const ActionPlan fence = planVerb({VerbKind::Fence, node1}, nodes.poll());
+        QVERIFY(!fence.blocked());
+        QVERIFY(firstWith(fence.findings, &Finding::id, u"job.unfinished"_s));
+    }
+
+    void aNestedPlanChecksItsEndState()
+    {
+        Testing::FakeShell shell(Sample::proven());
+        const Planner freeze
+            = std::bind_front(planVerb, Verb{.kind = VerbKind::FreezeService, .vmid = 100});
+        shell.beforeCommand = [](Testing::FakeShell &cluster, const QString &) {
+            cluster.snap.machines[node2].running.value->ids.clear();
+        };
+        const Expected<void> done = runNested(shell, freeze);
+        QVERIFY(!done);
+        QVERIFY2(logText(done.error().what).contains(u"not in the predicted state"),
+                 qPrintable(logText(done.error().what)));
+    }
+};
+
+BINOME_TEST(TstJobs)
+#include "tst_jobs.moc"
