@@ -17,15 +17,12 @@ constexpr qint64 secondNodeJoinsWithin = 900;
 constexpr qint64 shortestReboot = 20;
 constexpr qint64 uptimeIsReadWithin = 10;
 
-// Every guest was stopped while its node was still reachable, and no HA manager is left.
-bool hasStoppedEverything(const ClusterSnapshot &snapshot)
+// No stop causes these.
+bool isIndependentOfStop(const QString &problem)
 {
-    return std::ranges::all_of(nodesOf(snapshot), [&snapshot](const NodeName &name) {
-        const Machine &node = machineOf(snapshot, name);
-        const HaStatus *ha = freshFact(node, node.ha);
-        return node.running.value && node.running.value->ids.isEmpty()
-            && !(ha && ha->managerResponds);
-    });
+    static const QStringList families
+        = QStringLiteral("backup data disk drbd health job pool repair").split(u' ');
+    return families.contains(problem.section(u'.', 0, 0));
 }
 
 bool isFullyRunning(const ClusterSnapshot &snapshot)
@@ -40,9 +37,13 @@ void ClusterStop::update(const ClusterView &view, Intent intent, const QDateTime
 {
     const ClusterSnapshot &snapshot = *view.snapshot;
     followBoot(view, now);
+    // Without a request, a cluster that runs nothing is an outage.
+    const Problems &problems = view.health.problems;
     const bool isStopping = intent == Intent::Requested
-        || firstWith(view.health.problems, &Problem::kind, ProblemKind::ClusterStopped)
-        || (intent == Intent::ConsoleAction && hasStoppedEverything(snapshot));
+        || firstWith(problems, &Problem::kind, ProblemKind::PowerFailure)
+        || (m_isStopped && firstWith(problems, &Problem::kind, ProblemKind::ClusterStopped));
+    if (intent == Intent::Failed)
+        m_deadline = now;
     if (!isStopping && (!m_isStopped || isFullyRunning(snapshot))) {
         m_isStopped = false;
         return;
@@ -108,7 +109,7 @@ bool ClusterStop::involves(const IncidentCondition &condition)
     case IncidentType::Maintenance:
         return condition.problem != clusterStopId();
     default:
-        return !isNeverExpectedFromAction(condition.problem);
+        return !isIndependentOfStop(condition.problem);
     }
 }
 

@@ -13,8 +13,8 @@ public:
     // Evidence, other than the cluster's state, that a user is stopping the cluster.
     enum class Intent : quint8 {
         None,
-        ConsoleAction, // a console is running an action
-        Requested // the audit log records a stop request
+        Requested,
+        Failed // the stop or the start has just ended halfway
     };
 
     void update(const ClusterView &view, Intent intent, const QDateTime &now);

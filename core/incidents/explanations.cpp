@@ -75,7 +75,8 @@ MaybeExplained explanationOfOutage(const IncidentCondition &guest,
         }));
 }
 
-// A node in maintenance may be powered off, unless it still ran HA guests.
+// A node in maintenance may be shut down, unless it still ran HA guests. If nothing shows how it
+// left, it gets the time of a reboot.
 MaybeExplained explanationOfNodeLoss(const IncidentCondition &loss,
                                      const ExplanationSources &sources)
 {
@@ -86,7 +87,10 @@ MaybeExplained explanationOfNodeLoss(const IncidentCondition &loss,
     const auto isMaintenanceOfNode = [&loss](const auto &item) {
         return item.type == IncidentType::Maintenance && item.subject == loss.subject;
     };
-    if (hostedGuests)
+    const bool mayBeRebooting = loss.departure == Departure::Unknown
+        && (!loss.since.isValid()
+            || sources.moment.now < loss.since.addDuration(nodeReturnsWithin));
+    if (hostedGuests || (loss.departure != Departure::Clean && !mayBeRebooting))
         return std::nullopt;
     const MaybeExplained open = explanationByOpenIncident(sources, isMaintenanceOfNode);
     return open ? open

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidentactions.h"
 
-#include "core/model/facts/firstof.h"
+#include "core/incidents/expectation.h"
+#include "core/incidents/olderactions.h"
 #include "core/plan/verbs.h"
 
 #include <algorithm>
@@ -15,102 +16,30 @@ namespace
 // In seconds.
 constexpr qint64 lastContactLeadTime = 3; // up to one poll before the failure
 constexpr qint64 actionEffectLag = 60;
-constexpr qint64 nodeReturnsWithin = 900;
 constexpr qint64 longestAction = 3600; // applies if the console died before the action ended
 constexpr qint64 maxSetupPause = 1800; // the longest pause between two stages
 
-bool isOneOf(VerbKind kind, std::initializer_list<VerbKind> kinds)
+bool isSetupAction(const JournalEntry &action)
 {
-    return std::ranges::find(kinds, kind) != kinds.end();
-}
-
-bool isIntendedByVerb(const Verb &verb, const IncidentCondition &condition)
-{
-    using enum VerbKind;
-    const bool stopsCluster = isOneOf(verb.kind, {StopBoth, ColdStart});
-    const bool reconfigures = verb.kind == ActivateConfig;
-    if (verb.kind == UpdateNodes) // an update takes each node out of service in turn
-        return QList{IncidentType::NodeFailure, IncidentType::ReplicationLost,
-                     IncidentType::Maintenance}
-            .contains(condition.type);
-    switch (condition.type) {
-    case IncidentType::NodeFailure:
-        return stopsCluster
-            || (verb.node.text() == condition.subject
-                && isOneOf(verb.kind,
-                           {Fence, PowerOff, PowerCycle, PowerReset, PowerSoft, Maintenance,
-                            LeaveCluster, RestartDaemons, RebootNode, ShutDownNode, DrillPowerLoss,
-                            DrillNetworkLoss}));
-    case IncidentType::QuorumLost:
-    case IncidentType::ClusterUnreachable:
-        return stopsCluster;
-    case IncidentType::QuorumServerLost:
-        return stopsCluster || reconfigures
-            || isOneOf(verb.kind, {DrillQuorumLoss, RestartDaemons});
-    case IncidentType::ReplicationLost:
-        return isOneOf(verb.kind, {Disconnect, Detach, Repair, Invalidate, Adjust});
-    case IncidentType::GuestFailure:
-        return condition.mayBeSideEffect
-            && (verb.vmid == condition.guest
-                || (!condition.isHaGuest
-                    && isOneOf(verb.kind, {Maintenance, RebootNode, ShutDownNode})));
-    case IncidentType::FailoverNotReady:
-        // The plan already showed the effect on failover.
-        if (isOneOf(verb.kind, {Migrate, Relocate}))
-            return condition.guest == verb.vmid;
-        return reconfigures
-            || isOneOf(verb.kind,
-                       {StopHa, DisarmHa, FreezeService, ReleaseGuest, UnprotectGuest, PauseSync,
-                        Secondary});
-    case IncidentType::Maintenance:
-        return isOneOf(verb.kind,
-                       {Maintenance, RebootNode, ShutDownNode, StopHa, DisarmHa, RestartDaemons});
-    default:
-        return false;
-    }
-}
-
-// Only an action on the resource itself explains diverging copies or a missing disk.
-bool interruptsReplication(const Verb &verb, const Problem &problem)
-{
-    if (!isIntendedByVerb(verb, {.type = IncidentType::ReplicationLost}))
-        return false;
-    if (verb.resource.isEmpty())
-        return problem.kind == ProblemKind::ReplicationInterrupted;
-    const auto withoutVolume
-        = [](const ResourceName &name) { return name.text().section(u'/', 0, 0); };
-    return withoutVolume(verb.resource) == withoutVolume(problem.resource)
-        && (problem.kind == ProblemKind::DiskLost) == (verb.kind == VerbKind::Detach);
-}
-
-// The setup has no verb. It restarts services and stops guests.
-bool isExpectedWithoutVerb(const IncidentCondition &condition)
-{
-    // A problem that outlasts the action must raise an alert, so it does not count as planned.
-    if (isTrackedByProblem(condition.type, condition.subject))
-        return false;
-    return condition.mayBeSideEffect || condition.severity == VerdictState::Warning;
-}
-
-// The node that a fence test of the setup reboots, else empty. The audit log has only its title.
-QString victimOfFenceTest(const JournalEntry &action)
-{
-    const Message &title = action.title;
-    const bool isTest = title == Message::tr("Test fencing of %1", title.args)
-        || title == Message::tr("Test the outlet of %1", title.args);
-    const QString *node
-        = isTest && !title.args.isEmpty() ? std::get_if<QString>(&title.args.first()) : nullptr;
-    return node ? *node : QString();
+    return intentOf(action).kind == JobKind::Setup;
 }
 
 bool formsCluster(const JournalEntry &action)
 {
-    const Message &title = action.title;
-    return isSetupAction(action)
-        && (!action.outcome || action.outcome->kind != OutcomeKind::Refused)
-        && (title == Message::tr("Start the cluster on both nodes")
-            || title == Message::tr("Form a cluster of %1 and %2", title.args)
-            || title == Message::tr("Create the cluster %1", title.args));
+    return intentOf(action).formsCluster
+        && (!action.outcome || action.outcome->kind != OutcomeKind::Refused);
+}
+
+// An incident from the logs has a type, but no problem.
+QString problemIdOf(const IncidentCondition &condition)
+{
+    if (!condition.problem.isEmpty())
+        return condition.problem;
+    if (condition.type == IncidentType::NodeFailure)
+        return Problem{.kind = ProblemKind::NodeLost, .subject = condition.subject}.id();
+    return condition.type == IncidentType::QuorumServerLost
+        ? Problem{.kind = ProblemKind::QuorumServerLost}.id()
+        : QString();
 }
 
 // The end of the last stage of a setup that formed the cluster; invalid if there was none.
@@ -140,20 +69,6 @@ bool wasActiveAt(const JournalEntry &action, const QDateTime &time)
         ? action.endedAt.addSecs(actionEffectLag)
         : action.at.addSecs(longestAction);
     return time >= action.at.addSecs(-lastContactLeadTime) && time <= end;
-}
-
-// Whether a later action had returned the node to service by that time.
-bool wasReversedBy(const QDateTime &time, const JournalEntry &action, const Verb &verb,
-                   const QList<JournalEntry> &actions)
-{
-    return std::ranges::any_of(actions, [&](const JournalEntry &later) {
-        if (later.at <= action.at || !later.outcome || later.outcome->kind != OutcomeKind::Done
-            || time < later.endedAt.addSecs(-lastContactLeadTime))
-            return false;
-        const std::optional<Verb> reversal = requestFromJson(later.userRequest);
-        return reversal && reversal->node == verb.node
-            && isOneOf(reversal->kind, {VerbKind::EndMaintenance, VerbKind::JoinCluster});
-    });
 }
 
 Message actionResultMessage(OutcomeKind outcome, const Message &title)
@@ -191,28 +106,8 @@ QStringList previewsOfStartedSteps(const JournalEntry &action)
 const JournalEntry *findPlannedActionFor(const QList<JournalEntry> &actions,
                                          const IncidentCondition &condition, const QDateTime &since)
 {
-    return firstOf(actions, [&](const JournalEntry &action) {
-        if (!wasActiveAt(action, since))
-            return false;
-        const std::optional<Verb> verb = requestFromJson(action.userRequest);
-        const bool isNodeLoss = condition.type == IncidentType::NodeFailure;
-        if (!verb)
-            return isExpectedWithoutVerb(condition)
-                || (isNodeLoss && condition.subject == victimOfFenceTest(action));
-        return isIntendedByVerb(*verb, condition)
-            && !(isNodeLoss && wasReversedBy(since, action, *verb, actions));
-    });
-}
-
-bool isAnyActionActive(const QList<JournalEntry> &actions, const QDateTime &time)
-{
-    return std::ranges::any_of(
-        actions, [&time](const JournalEntry &action) { return wasActiveAt(action, time); });
-}
-
-bool isSetupAction(const JournalEntry &action)
-{
-    return action.userRequest.isEmpty();
+    const auto expected = expectationOf(problemIdOf(condition), condition.guest, since, actions);
+    return expected ? expected->action : nullptr;
 }
 
 bool awaitsSetup(const IncidentCondition &condition, const QList<JournalEntry> &actions,
@@ -230,71 +125,20 @@ bool awaitsSetup(const IncidentCondition &condition, const QList<JournalEntry> &
     return last.isValid() && !wasFailoverReady && last.secsTo(now) <= maxSetupPause;
 }
 
-QList<JournalEntry> withoutFinishedRestarts(QList<JournalEntry> actions, const QDateTime &healthyAt)
+ClusterStop::Intent clusterStopIntent(const QList<JournalEntry> &actions,
+                                      const QDateTime &healthyAt, const QDateTime &now)
 {
-    using enum VerbKind;
-    actions.removeIf([&healthyAt](const JournalEntry &action) {
-        if (!action.outcome || action.outcome->kind != OutcomeKind::Done
-            || action.endedAt.secsTo(healthyAt) <= lastContactLeadTime)
-            return false;
-        const std::optional<Verb> verb = requestFromJson(action.userRequest);
-        return verb
-            && isOneOf(verb->kind, {StopBoth, ColdStart, RebootNode, UpdateNodes, RestartDaemons});
-    });
-    return actions;
-}
-
-bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime &time)
-{
-    return std::ranges::any_of(actions, [&time](const JournalEntry &action) {
-        const std::optional<Verb> verb
-            = wasActiveAt(action, time) ? requestFromJson(action.userRequest) : std::nullopt;
-        return verb && isOneOf(verb->kind, {VerbKind::StopBoth, VerbKind::ColdStart});
-    });
-}
-
-bool isNodeOverdue(const JournalEntry &action, const QDateTime &now)
-{
-    using enum VerbKind;
-    const std::optional<Verb> verb = requestFromJson(action.userRequest);
-    const bool restartsNode = verb
-        && isOneOf(verb->kind,
-                   {RestartDaemons, RebootNode, PowerCycle, PowerReset, DrillPowerLoss,
-                    DrillNetworkLoss, UpdateNodes});
-    return (restartsNode || isSetupAction(action)) && action.outcome
-        && action.endedAt.secsTo(now) > nodeReturnsWithin;
-}
-
-bool isEffectOfAction(const std::optional<Verb> &verb, const Problem &problem)
-{
-    using enum ProblemKind;
-    const bool isRepairProblem = problem.kind == SplitBrain || problem.kind == Diverging
-        || problem.kind == RepairUnfinished || problem.kind == SavedCopy;
-    if (!verb)
-        return isRepairProblem || problem.kind == ReplicationInterrupted;
-    if (isRepairProblem
-        && isOneOf(verb->kind, {VerbKind::Repair, VerbKind::RestoreCopy, VerbKind::DropCopy}))
-        return true;
-    switch (problem.kind) {
-    case QuorumLost:
-        return isIntendedByVerb(*verb, {.type = IncidentType::QuorumLost});
-    case QuorumServerLost:
-        return isIntendedByVerb(*verb, {.type = IncidentType::QuorumServerLost});
-    case Diverging:
-    case DiskLost:
-    case ReplicationInterrupted:
-        return interruptsReplication(*verb, problem);
-    case GuestDown:
-        return verb->vmid == problem.guest;
-    case NoFailover:
-    case GuestCannotFailOver:
-        return isIntendedByVerb(*verb,
-                                {.type = IncidentType::FailoverNotReady, .guest = problem.guest});
-    default:
-        break;
+    if (const auto stop = expectationOf(clusterStopId(), 0, now, actions)) {
+        const bool isOver = stop->action->outcome
+            && stop->action->endedAt.secsTo(healthyAt) > lastContactLeadTime;
+        return isOver ? ClusterStop::Intent::None : ClusterStop::Intent::Requested;
     }
-    return isNodeProblem(problem.kind) && problem.kind != FencingFails
-        && isIntendedByVerb(*verb, {.type = IncidentType::NodeFailure, .subject = problem.subject});
+    const bool hasFailed = std::ranges::any_of(actions, [&now](const JournalEntry &action) {
+        // On battery, the nodes complete the stop themselves.
+        return hasGoneWrong(action) && action.endedAt.secsTo(now) <= actionEffectLag
+            && action.outcome->step >= 0 && intentOf(action).kind == JobKind::ClusterStop;
+    });
+    return hasFailed ? ClusterStop::Intent::Failed : ClusterStop::Intent::None;
 }
 
 Message plannedCause(const JournalEntry &action)

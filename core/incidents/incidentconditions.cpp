@@ -239,8 +239,10 @@ std::chrono::seconds alertDelayOf(const Problem &problem)
     case IoSuspended:
     case QuorumLost:
     case NewerWrites:
+    case JobUnfinished:
         return pollsAgreeWithin;
     case ResourceStopped:
+    case ClusterStopped:
         return guestRestartsWithin;
     default:
         break;
@@ -283,6 +285,18 @@ IncidentCondition generalCondition(const Problem &problem)
     return condition;
 }
 
+// The user chose to freeze the guest, so this is a mode.
+Conditions frozenGuestConditions(const Problem &problem, const ClusterView &view)
+{
+    for (const ProblemKind mode : {ProblemKind::ClusterMaintenance, ProblemKind::NodeMaintenance}) {
+        if (firstWith(view.health.problems, &Problem::kind, mode))
+            return {};
+    }
+    IncidentCondition condition = generalCondition(problem);
+    condition.planned = true;
+    return {condition};
+}
+
 Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
                                const ConditionContext &context)
 {
@@ -310,8 +324,8 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
     case NodeMaintenance:
     case ClusterMaintenance:
         return {maintenanceCondition(problem, snapshot)};
-    case GuestFrozen: // the user chose to freeze the guest
-        return {};
+    case GuestFrozen:
+        return frozenGuestConditions(problem, view);
     case ClusterUnreachable:
         return {unreachableCondition(snapshot)};
     default:
@@ -369,9 +383,4 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
     return conditions;
 }
 
-bool isNeverExpectedFromAction(const QString &problem)
-{
-    return problem.startsWith("pool."_L1) || problem.startsWith("repair.keptChanged"_L1)
-        || problem.startsWith("drbd.autoDiscard"_L1);
-}
 } // namespace Core

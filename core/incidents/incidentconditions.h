@@ -27,6 +27,8 @@ struct LikelyCause {
     CauseDetail detail = CauseDetail::Generic;
 };
 
+enum class Departure : quint8 { Unknown, Clean, Unclean };
+
 struct IncidentCondition {
     IncidentType type = IncidentType::NodeFailure;
     QString subject = {};
@@ -49,6 +51,7 @@ struct IncidentCondition {
     bool removesOnlyMargin = false;
     bool isUnknown = false; // a fact is missing
     bool leavesGuestsDown = false; // a node left cleanly, but its guests are down
+    Departure departure = Departure::Unknown; // of a lost node
 };
 
 // Context from earlier snapshots.
@@ -58,13 +61,11 @@ struct ConditionContext {
     // When all nodes were last seen as members; invalid if that never happened.
     QDateTime allJoinedAt = {};
 
+    QStringList leftCleanly = {}; // the nodes that were seen to, since then
     // Refers to the current session only.
     bool sawAllNodesJoined() const { return allJoinedAt.isValid(); }
 };
 
 // Returns a condition for each problem that can open an incident.
 QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionContext &context);
-// Returns true if the problem is never an expected effect of an action, so its alert is never
-// delayed.
-bool isNeverExpectedFromAction(const QString &problem);
 } // namespace Core

@@ -178,12 +178,15 @@ bool isClusterStop(const IncidentRecord &record)
 
 bool isWorse(const IncidentRecord &before, const IncidentRecord &after)
 {
+    // Only its repair stops guests during a split brain.
     const bool hitsAnotherGuest
-        = std::ranges::any_of(after.outages, [&before](const IncidentOutage &outage) {
-              const bool isSubject
-                  = before.type == IncidentType::GuestFailure && outage.guest == before.subject;
-              return !isSubject && !firstWith(before.outages, &IncidentOutage::guest, outage.guest);
-          });
+        = after.type != IncidentType::SplitBrain
+        && std::ranges::any_of(after.outages, [&before](const IncidentOutage &outage) {
+               const bool isSubject
+                   = before.type == IncidentType::GuestFailure && outage.guest == before.subject;
+               return !isSubject
+                   && !firstWith(before.outages, &IncidentOutage::guest, outage.guest);
+           });
     static const QString diskLost = Problem{.kind = ProblemKind::DiskLost}.code();
     const bool losesAnotherDisk = !before.problems.isEmpty()
         && std::ranges::any_of(after.problems, [&before](const QString &id) {

@@ -206,6 +206,7 @@ QJsonObject incidentToJson(const IncidentRecord &record)
             {u"severity"_s, severityCodes[size_t(record.severity)]},
             {u"planned"_s, record.planned},
             {u"drill"_s, record.drill},
+            {u"plannedUntil"_s, isoTime(record.plannedUntil)},
             {u"from"_s, isoTime(record.from)},
             {u"until"_s, isoTime(record.until)},
             {u"title"_s, messageOrNull(record.title)},
@@ -267,7 +268,8 @@ Expected<IncidentRecord> incidentFromJson(const QJsonObject &object)
         .dataLossIsAudited = object["dataLossIsAudited"_L1].toBool(),
         .endedByAcceptance = object["endedByAcceptance"_L1].toBool(),
         .drill = object["drill"_L1].toString(),
-        .guestNames = guestNamesFrom(object["guestNames"_L1].toObject())};
+        .guestNames = guestNamesFrom(object["guestNames"_L1].toObject()),
+        .plannedUntil = isoTimeFrom(object["plannedUntil"_L1])};
     if (const QJsonValue acknowledgement = object["acknowledgement"_L1]; acknowledgement.isObject())
         record.acknowledgement = incidentNoteFrom(acknowledgement.toObject());
     if (!validId.match(record.id).hasMatch())

@@ -109,6 +109,7 @@ struct IncidentRecord {
     bool endedByAcceptance = false; // ended because a user accepted the problem, which persists
     QString drill = {}; // the verb of the drill that caused it, as in the audit log
     QMap<QString, QString> guestNames = {}; // by ID: "100" to "web"; empty in older records
+    QDateTime plannedUntil = {}; // when it is announced if it lasts; invalid in older records
     friend bool operator==(const IncidentRecord &, const IncidentRecord &) = default;
 };
 } // namespace Core

@@ -20,7 +20,6 @@ using namespace Qt::StringLiterals;
 
 // In seconds.
 constexpr qint64 maxDrainPause = 30;
-constexpr qint64 consoleActionLag = 30;
 constexpr qint64 separationEffectWindow = 60;
 constexpr qint64 longestPause = 600; // a longer pause means that this computer was suspended
 constexpr qint64 completionWindow = 600; // an action may end after its incident
@@ -51,7 +50,7 @@ IncidentTracker::IncidentTracker(IncidentStore &store, Sources sources)
 {
     connect(&m_actions, &RecentActions::changed, this, [this] {
         for (TrackedIncident &incident : m_incidents)
-            incident.addActions(m_actions.all());
+            incident.addActions(m_actions.forTimelines());
         evaluate();
     });
     connect(&store, &IncidentStore::loaded, this, &IncidentTracker::evaluate);
@@ -69,14 +68,6 @@ IncidentTracker::~IncidentTracker() = default;
 void IncidentTracker::followAuditLog(Journal &journal, const QString &cluster)
 {
     m_actions.follow(journal, cluster);
-}
-
-void IncidentTracker::noteConsoleAction()
-{
-    const QDateTime now = m_sources.now();
-    if (!m_consoleActionAt.isValid() || m_consoleActionAt.secsTo(now) > consoleActionLag)
-        m_consoleActionSince = now;
-    m_consoleActionAt = now;
 }
 
 void IncidentTracker::processSnapshot()
@@ -120,8 +111,13 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
                                        && m_drainingAt.secsTo(now) < maxDrainPause,
                                    .wereSeparated = m_separatedAt.isValid()
                                        && m_separatedAt.secsTo(now) < separationEffectWindow,
-                                   .allJoinedAt = m_intactAt};
+                                   .allJoinedAt = m_intactAt,
+                                   .leftCleanly = m_leftCleanly};
     QList<IncidentCondition> conditions = conditionsOf(view, context);
+    for (const IncidentCondition &condition : std::as_const(conditions)) {
+        if (condition.departure == Departure::Clean && !m_leftCleanly.contains(condition.subject))
+            m_leftCleanly << condition.subject;
+    }
     const bool isIntact = haveAllNodesJoined(snapshot)
         && reachableNodeCount(snapshot) == nodesOf(snapshot).size()
         && std::ranges::none_of(conditions, [](const IncidentCondition &condition) {
@@ -131,6 +127,7 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
         return conditions;
     m_intact = view;
     m_intactAt = now;
+    m_leftCleanly.clear();
     if (view.health.nextFailure.state == VerdictState::Ok)
         m_failoverReadyAt = now;
     recordPredictions(now);
@@ -144,27 +141,9 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
 
 void IncidentTracker::followClusterStop(QList<IncidentCondition> &conditions, const QDateTime &now)
 {
-    ClusterStop::Intent intent = ClusterStop::Intent::None;
-    if (isClusterStopRequested(withoutFinishedRestarts(m_actions.all(), m_healthyAt), now))
-        intent = ClusterStop::Intent::Requested;
-    else if (m_consoleActionAt.isValid() && m_consoleActionAt.secsTo(now) <= consoleActionLag)
-        intent = ClusterStop::Intent::ConsoleAction;
-    const bool wasPlanned = m_stop.isPlanned(now);
-    m_stop.update(m_sources.view, intent, now);
-    if (!m_stop.isPlanned(now))
-        return;
-    conditions.prepend(ClusterStop::condition());
-    if (wasPlanned || intent != ClusterStop::Intent::ConsoleAction)
-        return;
-    // The action's first effects opened incidents before it was known to be a cluster stop.
-    for (TrackedIncident &incident : m_incidents) {
-        const IncidentCondition kind{.type = incident.record().type,
-                                     .mayBeSideEffect = true,
-                                     .problem = incident.record().problems.value(0)};
-        if (incident.isOpen() && incident.openedAt().isValid() && ClusterStop::involves(kind)
-            && incident.openedAt().secsTo(m_consoleActionSince) <= consoleActionLag)
-            incident.markPlanned(ClusterStop::condition().cause.text);
-    }
+    m_stop.update(m_sources.view, clusterStopIntent(m_actions.all(), m_healthyAt, now), now);
+    if (m_stop.isPlanned(now))
+        conditions.prepend(ClusterStop::condition());
 }
 
 void IncidentTracker::addEvents(TrackedIncident &incident, quint64 firstNumber,
@@ -183,8 +162,8 @@ void IncidentTracker::evaluate()
         return;
     const QScopedValueRollback evaluating(m_isEvaluating, true);
     const QDateTime now = m_sources.now();
-    const QList<JournalEntry> actions = withoutFinishedRestarts(m_actions.all(), m_healthyAt);
-    const TrackedMoment moment{m_sources.view, now, m_sources.output, actions};
+    m_actions.observe(*m_sources.view.snapshot);
+    const TrackedMoment moment{m_sources.view, now, m_sources.output, m_actions.all()};
     const bool wasPaused = std::exchange(m_evaluated, now).secsTo(now) > longestPause;
     const bool isClusterUnreachable = reachableNodeCount(*moment.view.snapshot) == 0;
     if (wasPaused)

@@ -43,7 +43,6 @@ public:
     bool isBusy() const; // whether anything can change without a new snapshot
     // Whether only long-lived problems are open, so that evaluate() can run less often.
     bool isSteady() const { return m_isSteady; }
-    void noteConsoleAction(); // called when a console holds the cluster's action lock
     // The id of the open incident that covers a problem; empty if there is none.
     QString incidentOfProblem(const QString &id) const { return m_incidentByProblem.value(id); }
     // The stored record, which may have the id that another process gave it; null if there is none.
@@ -111,8 +110,7 @@ private:
     QDateTime m_separatedAt;
 
     QDateTime m_drainingAt;
-    QDateTime m_consoleActionSince;
-    QDateTime m_consoleActionAt;
+    QStringList m_leftCleanly; // since the last intact view
     RecentActions m_actions;
 };
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidenttracker.h"
 
+#include "core/incidents/expectation.h"
 #include "core/incidents/explanations.h"
 #include "core/incidents/incidentactions.h"
 #include "core/incidents/incidentstore.h"
@@ -20,7 +21,6 @@ namespace
 // In seconds.
 constexpr qint64 eventLeadTime = 5;
 constexpr qint64 confirmedAfterRestart = 5;
-constexpr qint64 longestHoldByAction = 900;
 
 const QString wasClusterMarker = u"cluster-was-seen"_s;
 
@@ -48,6 +48,18 @@ QString delayKeyOf(const IncidentCondition &condition)
     if (condition.type == IncidentType::GuestFailure && condition.severity == VerdictState::Warning)
         return condition.problem;
     return isPerSubject(familyOf(condition.type)) ? condition.subject : QString();
+}
+
+bool isAnnouncedWithoutCluster(const QString &problem)
+{
+    static const QStringList families{u"drbd"_s, u"job"_s, u"pool"_s, u"repair"_s};
+    return families.contains(problem.section(u'.', 0, 0));
+}
+
+bool awaitsJobReport(const Machine &machine)
+{
+    return machine.kind == MachineKind::Node && isMachineReachable(machine)
+        && machine.providers.contains(u"jobs"_s) && !machine.jobs.value && !machine.jobs.error;
 }
 
 QString problemCodeOf(const QString &id)
@@ -131,7 +143,7 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
             && !EventLog::isFromHistory(*event))
             incident.addEvent(*event, moment);
     }
-    incident.addActions(m_actions.all());
+    incident.addActions(m_actions.forTimelines());
 }
 
 // Problems of one kind that become due together, such as those of fifty guests, are one incident.
@@ -190,19 +202,23 @@ bool IncidentTracker::mayOpen(const IncidentCondition &condition, const QDateTim
     // Another process may have logged the action that caused the condition.
     if (m_store.isLoading() || m_actions.awaitFreshRead())
         return false;
+    if (m_started.secsTo(now) < confirmedAfterRestart
+        && std::ranges::any_of(m_sources.view.snapshot->machines, awaitsJobReport))
+        return false;
     if (awaitsSetup(condition, m_actions.all(), m_failoverReadyAt, now))
         return false;
     if (!isTrackedByProblem(condition.type, condition.subject) || condition.planned
-        || isNeverExpectedFromAction(condition.problem))
+        || isAnnouncedWithoutCluster(condition.problem))
         return true;
     const bool isBeingSetUp = m_store.marker(wasClusterMarker).isEmpty()
         && std::ranges::all_of(nodesOf(*m_sources.view.snapshot), [this](const NodeName &name) {
                                   const Machine &node = machineOf(*m_sources.view.snapshot, name);
                                   return isMachineReachable(node) && !loginLacksRights(node);
                               });
-    return !isBeingSetUp
-        && (!isAnyActionActive(m_actions.all(), now) || firstSeen.secsTo(now) > longestHoldByAction
-            || findPlannedActionFor(m_actions.all(), condition, firstSeen));
+    // A passing side effect does not deserve an incident, not even a planned one.
+    const auto expected
+        = expectationOf(condition.problem, condition.guest, firstSeen, m_actions.all());
+    return !isBeingSetUp && (!expected || expected->isResult || expected->until <= now);
 }
 
 // The id of the incident that explains a cluster that is stopping or starting; empty if there is
@@ -237,12 +253,17 @@ IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
         const bool isCovered = ClusterStop::involves(condition)
             && (m_stop.isPlanned(moment.now) || (!incident && !cover.isEmpty()));
         if (isCovered) {
+            if (incident && incident->seemsRecovered()) // the stop does not prolong it
+                std::exchange(incident, nullptr)->end(moment);
             presence.open << cover << (incident ? incident->record().id : QString());
             m_incidentByProblem.insert(condition.problem, cover);
             continue;
         }
         if (condition.isAccepted) {
-            presence.accepted << (incident ? incident->record().id : QString());
+            // A mode stays open, so that it is announced when the acceptance expires.
+            const bool isMode = incident && condition.planned && incident->record().planned;
+            (isMode ? presence.open : presence.accepted)
+                << (incident ? incident->record().id : QString());
             continue;
         }
         if (const auto explanation = incident ? std::nullopt : explanationOf(condition, sources)) {

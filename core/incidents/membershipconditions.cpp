@@ -66,7 +66,8 @@ public:
     {
         if (!hasLeftCluster(m_node, m_snapshot) && !m_awaitsFence)
             return {};
-        IncidentCondition lost{.subject = m_node.name.text(), .cause = cause()};
+        IncidentCondition lost{
+            .subject = m_node.name.text(), .cause = cause(), .departure = departure()};
         if (isOutsideCluster(m_node))
             lost.severity = VerdictState::Warning;
         else if (isMachineReachable(m_node) && !reportsBeingAlone(m_node)
@@ -84,6 +85,19 @@ public:
     }
 
 private:
+    Departure departure() const
+    {
+        if (m_awaitsFence)
+            return Departure::Unclean;
+        if (m_leftCleanly || isOutsideCluster(m_node) || !m_context.sawAllNodesJoined()
+            || m_context.leftCleanly.contains(m_node.name.text()))
+            return Departure::Clean;
+        // A quick fence can fall between two polls. With a watchdog, an idle node is never fenced.
+        return m_isDenied && !isMachineReachable(m_node) && kindOf(m_snapshot).fencesByBmc()
+            ? Departure::Unclean
+            : Departure::Unknown;
+    }
+
     IncidentCondition fencingFailureCondition(IncidentCondition condition) const
     {
         const Consequence fencing

@@ -60,7 +60,7 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
                .title = titleOf(condition, moment.view),
                .before = std::move(before),
                .during = incidentTopologyOf(moment.view, moment.now)},
-      m_openedAt(moment.now), m_predictions(std::move(predictions))
+      m_term(condition, from), m_openedAt(moment.now), m_predictions(std::move(predictions))
 {
     setCause(condition, moment);
     if (const JournalEntry *action = findPlannedActionFor(moment.actions, condition, from)) {
@@ -80,7 +80,7 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
 }
 
 TrackedIncident::TrackedIncident(IncidentRecord stored)
-    : m_record(std::move(stored)), m_published(m_record),
+    : m_record(std::move(stored)), m_published(m_record), m_term(m_record),
       m_restartsWithCurrentData(m_record.outages.isEmpty())
 {
     for (const IncidentOutage &outage : std::as_const(m_record.outages)) {
@@ -132,14 +132,12 @@ void TrackedIncident::observe(const IncidentCondition &condition, const TrackedM
 {
     const ClusterSnapshot &snapshot = *moment.view.snapshot;
     m_state = State::Observed;
-    m_recoveredAt = {};
+    holdOpen();
     m_observedAt = moment.now;
     m_record.origin = IncidentOrigin::Observed;
     m_guest = condition.guest;
     noteAffectedNodes(condition, snapshot);
     markUnplannedIfOverdue(condition, moment);
-    const bool isIntended
-        = m_record.planned && findPlannedActionFor(moment.actions, condition, moment.now);
     const bool isSameType = condition.type == m_record.type && !m_record.planned;
     // A node that was shut down cleanly does not escalate when it also becomes unreachable.
     const bool handoverFailed
@@ -150,7 +148,7 @@ void TrackedIncident::observe(const IncidentCondition &condition, const TrackedM
         && condition.cause.detail > m_causeDetail
         && m_openedAt.secsTo(moment.now) <= causeSettlesWithin
         && (condition.cause.detail >= CauseDetail::Specific || !m_nodeWasUnreachable);
-    if (isMoreSevere || (isEscalation(m_record.type, condition.type) && !isIntended))
+    if (isMoreSevere || (isEscalation(m_record.type, condition.type) && !m_record.planned))
         escalate(condition, moment);
     else if (addsInformation)
         setCause(condition, moment);
@@ -173,24 +171,39 @@ void TrackedIncident::escalate(const IncidentCondition &condition, const Tracked
     setCause(condition, moment);
 }
 
-// A planned action explains a missing node only for the predicted time. The setup is expected to
-// have no lasting effects.
+void TrackedIncident::holdOpen()
+{
+    if (std::exchange(m_recoveredAt, {}).isValid() && m_record.type != IncidentType::NodeFailure)
+        m_term.forgetProblems();
+}
+
 void TrackedIncident::markUnplannedIfOverdue(const IncidentCondition &condition,
                                              const TrackedMoment &moment)
 {
-    if (!m_record.planned || m_record.type == IncidentType::Maintenance)
+    using enum PlannedTerm::Ruling;
+    if (!m_record.planned)
         return;
-    const JournalEntry *action = firstWith(moment.actions, &JournalEntry::id, m_plannedBy);
-    if (!action || !isNodeOverdue(*action, moment.now))
+    const auto ruling
+        = m_hasUnexpectedOutage ? Unexpected : m_term.judge(condition, moment.actions, moment.now);
+    m_record.plannedUntil = ruling == Planned ? m_term.deadline() : QDateTime();
+    if (ruling == Planned)
         return;
-    if (m_record.type != IncidentType::NodeFailure) {
-        if (isSetupAction(*action) && condition.type == m_record.type)
-            escalate(condition, moment);
-        return;
-    }
     m_record.planned = false;
-    m_record.severity = condition.severity;
-    m_record.title = Message::tr("%1 did not come back", {m_record.subject});
+    if (ruling == Forgotten) {
+        m_record.cause = Message::tr(
+            "%1. This has lasted for more than four hours: end it, or accept the problem",
+            {MessageList{m_record.cause}});
+    } else if (ruling == Unexpected || m_record.type != IncidentType::NodeFailure) {
+        escalate(condition, moment);
+    } else {
+        m_record.severity = condition.severity;
+        if (ruling == Overdue)
+            m_record.title = Message::tr("%1 did not come back", {m_record.subject});
+        else
+            m_record.cause
+                = Message::tr("%1 is still offline, and this action did not complete: %2",
+                              {m_record.subject, MessageList{m_term.actionTitle()}});
+    }
 }
 
 void TrackedIncident::noteProblem(const IncidentCondition &condition, const TrackedMoment &moment)
@@ -213,14 +226,6 @@ void TrackedIncident::noteProblem(const IncidentCondition &condition, const Trac
         m_record.problems.removeIf([&](const QString &id) {
             return id != condition.problem && isConfirmedResolved(id, moment.view);
         });
-}
-
-void TrackedIncident::markPlanned(const Message &cause)
-{
-    m_record.planned = true;
-    m_record.severity = VerdictState::Warning;
-    m_record.cause = cause;
-    m_record.causeEvidence.clear();
 }
 
 void TrackedIncident::endAsAccepted(const TrackedMoment &moment)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/incidents/incidentconditions.h"
+#include "core/incidents/plannedterm.h"
 #include "core/incidents/repairoutages.h"
 #include "core/incidents/replicarestarts.h"
 #include "core/model/health/eventlog.h"
@@ -44,6 +45,7 @@ public:
     {
         return m_state == State::Observed && !m_recoveredAt.isValid() && m_down.isEmpty();
     }
+    bool seemsRecovered() const { return m_recoveredAt.isValid(); } // it ends unless that changes
     const QDateTime &openedAt() const { return m_openedAt; }
     bool hasGuestDown(const QString &name) const { return m_down.contains(name); }
     bool hasGuestsDown() const { return !m_down.isEmpty(); }
@@ -51,13 +53,12 @@ public:
 
     // Call while the condition is present.
     void observe(const IncidentCondition &condition, const TrackedMoment &moment);
-    void holdOpen() { m_recoveredAt = {}; } // call when a condition is present but may be transient
+    void holdOpen(); // call when a condition is present but may be transient
     void checkRecovery(const TrackedMoment &moment); // call when none of its conditions is present
     void end(const TrackedMoment &moment); // ends the incident without waiting for its guests
     void endAsAccepted(const TrackedMoment &moment);
     // Adds another problem.
     void join(const IncidentCondition &condition, const TrackedMoment &moment);
-    void markPlanned(const Message &cause);
     void interrupt(); // marks that the incident is no longer observed
     void noteMonitoringStopped(const QDateTime &now);
 
@@ -79,7 +80,7 @@ private:
     void markUnplannedIfOverdue(const IncidentCondition &condition, const TrackedMoment &moment);
     void determineDataLoss(const TrackedMoment &moment);
     bool concerns(const Event &event) const;
-    bool isCauseOf(const GuestOutage &outage) const;
+    bool isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const;
     void addOutage(const GuestOutage &outage, const TrackedMoment &moment);
     void closeOutages(const TrackedMoment &moment);
     void finish(const QDateTime &until, const TrackedMoment &moment);
@@ -87,6 +88,7 @@ private:
 
     IncidentRecord m_record;
     IncidentRecord m_published;
+    PlannedTerm m_term;
     State m_state = State::Observed;
     Message m_firstTitle; // the title before other problems were added
     QDateTime m_openedAt;
@@ -94,6 +96,7 @@ private:
     CauseDetail m_causeDetail = CauseDetail::Specific;
     bool m_nodeWasUnreachable = false;
     bool m_nodeHadLeft = false;
+    bool m_hasUnexpectedOutage = false;
     bool m_awaitsDecision = false; // the user has yet to decide about a saved copy
     bool m_wasWrittenOnBothSides = false;
     QDateTime m_observedAt; // when a condition was last present

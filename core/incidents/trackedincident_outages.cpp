@@ -17,6 +17,13 @@ namespace
 constexpr qint64 outageLeadTime = 15;
 constexpr qint64 failureIsNoticedWithin = 180;
 
+bool isPlannedOutage(const GuestOutage &outage, const TrackedMoment &moment)
+{
+    const QString down = Problem{.kind = ProblemKind::GuestDown}.id();
+    return expectationOf(down, outage.guest, outage.from, moment.actions)
+        || expectationOf(clusterStopId(), 0, outage.from, moment.actions);
+}
+
 bool isStartingResource(int id, const ClusterView &view)
 {
     const GuestView *guest = firstWith(view.guests, &GuestView::id, id);
@@ -25,12 +32,16 @@ bool isStartingResource(int id, const ClusterView &view)
 }
 } // namespace
 
-bool TrackedIncident::isCauseOf(const GuestOutage &outage) const
+bool TrackedIncident::isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const
 {
     if (m_record.type == IncidentType::GuestFailure)
         return outage.guest == m_guest
             && (!outage.until.isValid() || outage.until >= m_record.from);
     if (outage.until.isValid() && outage.until <= m_record.from)
+        return false;
+    // Planned work is not charged to an earlier failure.
+    if (!m_record.planned && m_plannedBy == 0 && outage.from > m_openedAt
+        && isPlannedOutage(outage, moment))
         return false;
     return m_affectedNodes.contains(outage.host.text())
         && outage.from.secsTo(m_record.from) <= outageLeadTime;
@@ -68,6 +79,11 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
     if (!added.until.isValid()) {
         m_down << added.guest;
         m_replicas.recordGuestDown(outage.guest, outage.host);
+        // The node was meant to go down, but not with this guest. Entries of 1.0 list no guests.
+        const JournalEntry *action = firstWith(moment.actions, &JournalEntry::id, m_plannedBy);
+        if (m_record.type == IncidentType::NodeFailure && action && action->job
+            && !isPlannedOutage(outage, moment))
+            m_hasUnexpectedOutage = true;
     }
     // After a clean leave, the node's condition escalates if the handover fails.
     const bool isHandover = m_record.type == IncidentType::NodeFailure
@@ -114,7 +130,7 @@ void TrackedIncident::closeOutages(const TrackedMoment &moment)
 void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
 {
     for (const GuestOutage &outage : outages) {
-        if (isOpen() && isCauseOf(outage))
+        if (isOpen() && isCauseOf(outage, moment))
             addOutage(outage, moment);
     }
     if (m_record.type == IncidentType::SplitBrain) {

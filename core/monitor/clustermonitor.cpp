@@ -77,11 +77,6 @@ void ClusterMonitor::followAuditLog(Journal &journal, const QString &cluster)
     m_tracker->followAuditLog(journal, cluster);
 }
 
-void ClusterMonitor::noteConsoleAction()
-{
-    m_tracker->noteConsoleAction();
-}
-
 void ClusterMonitor::setSetupProblems(const Problems &problems)
 {
     if (std::exchange(m_setupProblems, problems) == problems)

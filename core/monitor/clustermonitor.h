@@ -70,7 +70,6 @@ public:
     void setRecordedIncidents(const QList<IncidentRecord> &recorded); // called as playback advances
     void refreshAges(); // re-evaluates the problems and verdicts, which depend on the time
     void setSetupProblems(const Problems &problems); // takes the results of the latest setup check
-    void noteConsoleAction(); // called when a console holds the cluster's action lock
     void followAuditLog(Journal &journal, const QString &cluster); // records the users' actions
 
     // Loads the stored events from an open history, then writes every change to it. Pass null to

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/announcer.h"
 
-#include "core/incidents/incidentconditions.h"
 #include "core/incidents/incidentidentity.h"
 #include "core/incidents/incidentmerge.h"
 #include "core/incidents/incidentsummary.h"
@@ -18,16 +17,9 @@ constexpr qint64 longestHoldSeconds = 15 * 60;
 constexpr qint64 firstPollsSeconds = 20;
 constexpr qint64 pollsLagLogsSeconds = 30;
 
-// No action is meant to cause a split brain or to break fencing, so those incidents are never held
-// back.
-bool mayBeCausedByAction(const IncidentRecord &record, const QDateTime &now)
+bool mayBeDelayed(const IncidentRecord &record, const QDateTime &now)
 {
-    constexpr std::array alwaysAnnounced{IncidentType::SplitBrain, IncidentType::GuestRunsTwice,
-                                         IncidentType::FencingFailure, IncidentType::FenceLoop};
-    return record.origin == IncidentOrigin::Observed
-        && std::ranges::count(alwaysAnnounced, record.type) == 0
-        && std::ranges::none_of(record.problems, isNeverExpectedFromAction)
-        && record.from.secsTo(now) < longestHoldSeconds;
+    return record.severity != VerdictState::Bad && record.from.secsTo(now) < longestHoldSeconds;
 }
 
 // Without the audit log, the nodes' logs can show parts of an orderly stop as failures.
@@ -71,16 +63,11 @@ QStringList Announcer::heldIncidents(const QList<IncidentRecord> &records,
     const QList<Announcement> announcements = m_outbox.announcements(m_cluster);
     QStringList ids;
     for (const IncidentRecord &record : records) {
-        if (mayBeCausedByAction(record, now) && firstEvent(record, now)
+        if (mayBeDelayed(record, now) && firstEvent(record, now)
             && !firstWith(announcements, &Announcement::storeId, record.id))
             ids << record.id;
     }
     return ids;
-}
-
-bool Announcer::hasHeldIncidents(const QList<IncidentRecord> &records, const QDateTime &now) const
-{
-    return !heldIncidents(records, now).isEmpty();
 }
 
 QList<Alert> Announcer::update(const QList<IncidentRecord> &records, const QDateTime &now,
@@ -98,13 +85,11 @@ QList<Alert> Announcer::update(const QList<IncidentRecord> &records, const QDate
             || (!previous
                 && (isPartOfClusterStop(*record, records) || isWaitingForPolls(*record, now))))
             continue;
-        const bool isHeld
-            = !previous && action == ConsoleAction::Running && mayBeCausedByAction(*record, now);
-        if (isHeld && event == AlertEvent::Ended)
-            m_outbox.announce({m_cluster, record->id, *record}, std::nullopt);
-        else if (!isHeld && !previous && wasPresentAtStart(*record))
+        if (!previous && action == ConsoleAction::Undescribed && mayBeDelayed(*record, now))
+            continue;
+        if (!previous && wasPresentAtStart(*record))
             initial << *record;
-        else if (!isHeld)
+        else
             alerts << queue(*event, *record, previous, now);
     }
     if (!initial.isEmpty())

@@ -6,7 +6,8 @@
 
 namespace Watch
 {
-enum class ConsoleAction : quint8 { None, Running };
+// A console of another release holds the lease, and does not say what it expects.
+enum class ConsoleAction : quint8 { None, Undescribed };
 
 // Decides which alerts the incidents of one cluster cause. It compares them with the outbox's
 // announcements instead of following signals, so that a crash at any point neither repeats nor
@@ -16,13 +17,11 @@ class Announcer
 public:
     Announcer(QString cluster, Outbox &outbox, const QDateTime &now);
 
-    // Returns the ids of the new incidents that an action may have caused and that update() has not
-    // announced yet.
+    // Returns the ids of the new incidents that an undescribed action delays.
     QStringList heldIncidents(const QList<Core::IncidentRecord> &records,
                               const QDateTime &now) const;
-    bool hasHeldIncidents(const QList<Core::IncidentRecord> &records, const QDateTime &now) const;
-    // Returns the alerts that were queued. An incident that a running action may have caused is
-    // held back, and is never announced if it ends before the action does.
+    // Returns the alerts that were queued. An undescribed action delays new warnings, but drops
+    // none.
     QList<Alert> update(const QList<Core::IncidentRecord> &records, const QDateTime &now,
                         ConsoleAction action = ConsoleAction::None);
     // Ends the announced incidents that the store has lost. Call only if the cluster is proven

@@ -4,6 +4,7 @@
 
 #include "core/incidents/incidentexchange.h"
 #include "core/incidents/incidentstore.h"
+#include "core/model/health/jobs.h"
 #include "core/watch/clustermetrics.h"
 
 namespace Watch
@@ -15,20 +16,17 @@ using namespace Core;
 // Long enough that repeated refused logins do not trigger fail2ban's defaults.
 constexpr std::chrono::minutes recoveryInterval{5};
 constexpr std::chrono::seconds heldAlertsInterval{3};
-constexpr std::chrono::seconds settlesAfterAction{30};
 constexpr Gauge incidentsStored{"binome_incidents_stored",
                                 "Whether the watcher can write the incident file of the cluster."};
 } // namespace
 
 WatchedCluster::WatchedCluster(WatchedClusterConfig config, Outbox &outbox)
     : m_config(std::move(config)), m_session(m_config.profile),
-      m_announcer(m_config.profile.name, outbox, QDateTime::currentDateTimeUtc()),
-      m_leaseCheck(m_session.reach())
+      m_announcer(m_config.profile.name, outbox, QDateTime::currentDateTimeUtc())
 {
     const IncidentStore &incidents = m_session.monitor().incidents();
     connect(&incidents, &IncidentStore::loaded, this, &WatchedCluster::followIncidents);
     connect(&incidents, &IncidentStore::changed, this, &WatchedCluster::followIncidents);
-    connect(&m_leaseCheck, &LeaseCheck::finished, this, &WatchedCluster::handleLeaseState);
     m_heldAlertsPoll.setSingleShot(true);
     connect(&m_heldAlertsPoll, &QTimer::timeout, this, &WatchedCluster::followIncidents);
     connect(&m_session, &Session::hostKeyAsked, this, &WatchedCluster::answerHostKey);
@@ -60,9 +58,11 @@ void WatchedCluster::addMetrics(MetricSet &metrics)
     ClusterMonitor &monitor = m_session.monitor();
     monitor.refreshAges();
     addStateMetrics(metrics, name, monitor.view(), m_session.store());
-    addProblemMetrics(
-        metrics, name, monitor.problems(),
-        m_announcer.heldIncidents(monitor.incidents().records(), QDateTime::currentDateTimeUtc()));
+    addProblemMetrics(metrics, name, monitor.problems(),
+                      consoleAction() == ConsoleAction::None
+                          ? QStringList()
+                          : m_announcer.heldIncidents(monitor.incidents().records(),
+                                                      QDateTime::currentDateTimeUtc()));
     if (monitor.incidents().isLoading())
         return;
     addIncidentMetrics(metrics, name, monitor.incidents().records());
@@ -105,35 +105,25 @@ void WatchedCluster::followIncidents()
     const Message problem = incidents.storageProblem();
     if (std::exchange(m_reportedStorageProblem, problem) != problem && !problem.isEmpty())
         report(problem);
-    if (!m_announcer.hasHeldIncidents(incidents.records(), QDateTime::currentDateTimeUtc()))
-        return announce();
-    m_leaseCheck.start(m_actionEffects.hasExpired() ? LeaseCheck::Replies::First
-                                                    : LeaseCheck::Replies::All);
+    announce();
 }
 
-void WatchedCluster::handleLeaseState(bool held)
+ConsoleAction WatchedCluster::consoleAction()
 {
-    if (held && m_actionEffects.hasExpired())
-        report(
-            Message::tr("a console is running an action; alerts that it may cause are held back"));
-    if (held) {
-        m_actionEffects.setRemainingTime(settlesAfterAction);
-        m_session.monitor().noteConsoleAction();
-    }
-    announce();
+    const std::optional<Job> action = runningAction(*m_session.monitor().view().snapshot);
+    return action && isUndescribed(*action) ? ConsoleAction::Undescribed : ConsoleAction::None;
 }
 
 void WatchedCluster::announce()
 {
-    const ConsoleAction action
-        = m_actionEffects.hasExpired() ? ConsoleAction::None : ConsoleAction::Running;
+    const ConsoleAction action = consoleAction();
     const QList<IncidentRecord> records = m_session.monitor().incidents().records();
     const QDateTime now = QDateTime::currentDateTimeUtc();
     reportAlerts(m_announcer.update(records, now, action));
     const auto isHeld = [&now](const IncidentRecord &incident) {
         return Announcer::isWaitingForPolls(incident, now);
     };
-    if (action == ConsoleAction::Running || std::ranges::any_of(records, isHeld))
+    if (action == ConsoleAction::Undescribed || std::ranges::any_of(records, isHeld))
         m_heldAlertsPoll.start(heldAlertsInterval);
 }
 

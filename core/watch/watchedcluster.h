@@ -4,11 +4,8 @@
 
 #include "core/session/session.h"
 #include "core/watch/announcer.h"
-#include "core/watch/leasecheck.h"
 #include "core/watch/metricset.h"
 #include "core/watch/watchconfig.h"
-
-#include <QDeadlineTimer>
 
 namespace Watch
 {
@@ -33,7 +30,7 @@ private:
     void answerHostKey(const Core::HostKeyQuestion &question);
     void answerSecret(const Core::SecretQuestion &question);
     void followIncidents();
-    void handleLeaseState(bool held);
+    ConsoleAction consoleAction();
     void announce();
     void reportContacts();
     void reportBmcRefusal(const Core::Machine &machine);
@@ -48,9 +45,6 @@ private:
     QHash<Core::NodeName, Core::Message> m_reportedContacts;
     QHash<Core::NodeName, Core::Message> m_reportedBmcRefusals;
     Core::Message m_reportedStorageProblem;
-    LeaseCheck m_leaseCheck;
-    // Until this deadline expires, new incidents are attributed to a console's action.
-    QDeadlineTimer m_actionEffects{0};
     QTimer m_heldAlertsPoll; // runs while an incident is held back
     QTimer m_recovery;
 };

@@ -77,11 +77,13 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     : QFrame(parent), m_title(textLabel({}, "title")), m_text(textLabel()),
       m_evidenceTitle(textLabel({}, "section")), m_evidence(makeOutputTextEdit(theme)),
       m_source(textLabel({}, "muted")), m_incident(linkButton()), m_accept(new QPushButton),
-      m_fix(new QPushButton)
+      m_abandon(new QPushButton), m_fix(new QPushButton)
 {
     setObjectName(u"panelCard"_s);
 
     m_accept->setObjectName(u"acceptProblem"_s);
+    m_abandon->setObjectName(u"abandonJob"_s);
+    m_abandon->hide();
     m_fix->setObjectName(u"fixProblem"_s);
     m_fix->setProperty("role", u"primary"_s);
     m_text->setObjectName(u"problemText"_s);
@@ -98,14 +100,16 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
                             8));
     QScrollArea *area = makeScrollArea(content);
     area->setFocusPolicy(Qt::NoFocus);
-    setLayout(vbox({{area, 1}, hbox({m_accept, space, m_fix}, 4)}, 8, {12, 12, 12, 12}));
+    setLayout(vbox({{area, 1}, hbox({m_accept, space, m_abandon, m_fix}, 4)}, 8, {12, 12, 12, 12}));
     whenLanguageChanges(this, [this] {
         m_evidenceTitle->setText(tr("Evidence"));
         m_evidence->setAccessibleName(tr("Evidence"));
         m_incident->setText(tr("View incident"));
         m_accept->setText(tr("Accept…"));
+        m_abandon->setText(tr("Abandon…"));
         m_fix->setText(tr("Fix"));
     });
+    connect(m_abandon, &QPushButton::clicked, this, &ProblemDetails::abandonRequested);
     connect(m_fix, &QPushButton::clicked, this, &ProblemDetails::fixRequested);
     connect(m_incident, &QToolButton::clicked, this,
             [this] { emit incidentRequested(m_incidentId); });
@@ -144,6 +148,7 @@ void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSour
     m_accept->setText(m_isAccepted ? tr("Reopen") : tr("Accept…"));
     m_accept->setVisible(!source.replay());
     m_fix->setText(primaryProblemFix(problem).text);
+    m_abandon->setVisible(problem.remedy == Core::Remedy::ResumeJob);
     m_fix->setVisible(!m_fix->text().isEmpty());
 }
 } // namespace Gui

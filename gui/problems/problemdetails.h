@@ -31,6 +31,7 @@ signals:
     void acceptRequested();
     void reopenRequested();
     void fixRequested();
+    void abandonRequested();
     void incidentRequested(const QString &id);
 
 private:
@@ -41,6 +42,7 @@ private:
     QLabel *m_source;
     QToolButton *m_incident;
     QPushButton *m_accept;
+    QPushButton *m_abandon;
     QPushButton *m_fix;
     QString m_incidentId;
     bool m_isAccepted = false;

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/problems/problemspage.h"
 
+#include "core/action/verbs/expectedeffects.h"
 #include "core/base/username.h"
 #include "core/incidents/acceptances.h"
-#include "core/incidents/incidentactions.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
 #include "core/plan/plan.h"
@@ -37,23 +37,14 @@ Core::Problems withoutTracking(const QList<Core::TrackedProblem> &tracked)
     return problems;
 }
 
-bool isHandledBy(const Core::ActionPlan &plan, const Core::Problem &problem)
-{
-    if (!plan.verb)
-        return false;
-    if (problem.kind == Core::ProblemKind::GuestDown && plan.changes.guests.contains(problem.guest))
-        return true;
-    const bool isOtherResource = !plan.verb->resource.isEmpty() && !problem.resource.isEmpty()
-        && plan.verb->resource != problem.resource;
-    return !isOtherResource && Core::isEffectOfAction(plan.verb, problem);
-}
-
 // The usual advice would tell the user to interfere with the running action.
-void noteRunningPlan(QList<Core::TrackedProblem> &problems, const Core::ActionPlan &plan)
+void noteRunningPlan(QList<Core::TrackedProblem> &problems, const Core::ActionPlan &plan,
+                     const Core::ClusterSnapshot &snapshot)
 {
+    const Core::ExpectedEffects effects = Core::expectedEffects(plan, snapshot);
     for (Core::TrackedProblem &tracked : problems) {
         Core::Problem &problem = tracked.problem;
-        if (!isHandledBy(plan, problem))
+        if (!Core::isAmongEffects(problem, effects))
             continue;
         problem.consequence
             = Core::Message::tr("Action in progress: %1", {Core::MessageList{plan.title}});
@@ -114,6 +105,12 @@ void ProblemsPage::connectParts()
                                m_list->viewport()->mapToGlobal(at));
     });
     connect(m_details, &ProblemDetails::fixRequested, this, [this] { fix(m_list->selectedId()); });
+    connect(m_details, &ProblemDetails::abandonRequested, this, [this] {
+        if (auto selected = problemWithId(m_list->selectedId())) {
+            selected->problem.remedy = Core::Remedy::AbandonJob;
+            emit remedyRequested(selected->problem);
+        }
+    });
     connect(m_details, &ProblemDetails::acceptRequested, this, &ProblemsPage::askToAccept);
     connect(m_details, &ProblemDetails::reopenRequested, this, &ProblemsPage::reopen);
     connect(m_details, &ProblemDetails::incidentRequested, this, &ProblemsPage::incidentRequested);
@@ -145,8 +142,8 @@ void ProblemsPage::refresh()
         return;
     const bool isChecking = m_source && m_source->awaitsFirstPoll();
     m_problems = m_source ? m_source->monitor().problems() : QList<Core::TrackedProblem>();
-    if (const Core::ActionPlan *plan = m_runningPlan ? m_runningPlan() : nullptr)
-        noteRunningPlan(m_problems, *plan);
+    if (const Core::ActionPlan *plan = m_source && m_runningPlan ? m_runningPlan() : nullptr)
+        noteRunningPlan(m_problems, *plan, *m_source->snapshot());
     Core::Problems open;
     Core::Problems accepted;
     for (const Core::Problem &problem : withoutTracking(m_problems)) {

@@ -112,6 +112,10 @@ QString remedyText(const Core::Problem &problem)
         return ProblemWords::tr("Power off %1…").arg(problem.node.text());
     case Core::Remedy::RestartDaemons:
         return ProblemWords::tr("Restart services…");
+    case Core::Remedy::ResumeJob:
+        return ProblemWords::tr("Resume…");
+    case Core::Remedy::AbandonJob:
+        return ProblemWords::tr("Abandon…");
     case Core::Remedy::RunDrill:
         return ProblemWords::tr("Run a drill…");
     case Core::Remedy::RepairSplitBrain:

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/setup/setupstatus.h"
 
-#include "core/incidents/incidentactions.h"
+#include "core/action/verbs/expectedeffects.h"
 
 #include <algorithm>
 
@@ -46,17 +46,18 @@ qsizetype failingStageCount(const Core::SetupChecks &checks)
     return std::ranges::count(checks.stages(), Tone::Bad, stageTone);
 }
 
-bool isEffectOfSetup(const Core::ActionPlan &plan, const Core::Problem &problem,
-                     const Core::SetupChecks *checks)
+std::function<bool(const Core::Problem &)> effectFilter(const Core::ActionPlan *running,
+                                                        const Core::ClusterSnapshot &snapshot,
+                                                        const Core::SetupChecks *checks)
 {
-    if (plan.verb || !checks)
-        return false;
-    if (!checks->progress().isEmpty()) // no cluster existed at the last check
-        return true;
-    const Core::NodeName victim = plan.changes.nodes.key(Core::NodeChange::Joins);
-    return !victim.isEmpty()
-        && Core::isEffectOfAction(Core::Verb{.kind = Core::VerbKind::Fence, .node = victim},
-                                  problem);
+    const bool formsCluster = running && !running->verb && checks && !checks->progress().isEmpty();
+    const auto effects
+        = running ? Core::expectedEffects(*running, snapshot) : Core::ExpectedEffects();
+    return [formsCluster, effects](const Core::Problem &problem) {
+        return formsCluster
+            || (problem.state != Core::VerdictState::Unknown
+                && Core::isAmongEffects(problem, effects));
+    };
 }
 
 QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages)

@@ -11,10 +11,11 @@ namespace Gui
 Tone stageTone(const Core::StageStatus &status);
 // The stages that passed earlier and no longer do.
 qsizetype failingStageCount(const Core::SetupChecks &checks);
-// Whether the running plan creates the cluster or tests a fence, and so is expected to cause the
-// problem. `checks` may be null.
-bool isEffectOfSetup(const Core::ActionPlan &plan, const Core::Problem &problem,
-                     const Core::SetupChecks *checks);
+// Selects the problems for which the banner shows the progress of the running plan, if there is
+// one. Before the cluster exists, a stage of the setup explains all of them.
+std::function<bool(const Core::Problem &)> effectFilter(const Core::ActionPlan *running,
+                                                        const Core::ClusterSnapshot &snapshot,
+                                                        const Core::SetupChecks *checks);
 // Stages with pending work take precedence over optional stages that were skipped.
 QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages);
 } // namespace Gui

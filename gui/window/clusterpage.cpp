@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/clusterpage.h"
 
-#include "core/incidents/incidentactions.h"
 #include "core/incidents/incidentstore.h"
 #include "core/monitor/clustermonitor.h"
 #include "gui/actions/actioncenter.h"
@@ -239,11 +238,8 @@ void ClusterPage::showVerdicts()
     m_banner->show(health);
     const std::optional<Core::TrackedProblem> leading = cluster.monitor.leadingProblem();
     const ActionRecord *action = m_center.runningActionOn(cluster.name);
-    const auto isEffect = [action, &cluster](const Core::Problem &problem) {
-        return action
-            && (Core::isEffectOfAction(action->plan().verb, problem)
-                || isEffectOfSetup(action->plan(), problem, cluster.setup()));
-    };
+    const auto isEffect
+        = effectFilter(action ? &action->plan() : nullptr, *cluster.view.snapshot, cluster.setup());
     if (leading ? isEffect(leading->problem) : std::ranges::any_of(health.problems, isEffect))
         m_banner->showProgress(*action);
     else

@@ -2,15 +2,46 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/problemlinks.h"
 
+#include "core/model/facts/firstof.h"
+#include "core/model/health/jobs.h"
+#include "core/stack/jobplans.h"
 #include "gui/actions/actionrecord.h"
 #include "gui/configuration/conffindings.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/failover/failoverpage.h"
 #include "gui/problems/problemspage.h"
+#include "gui/setup/setuppage.h"
+#include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
 
 namespace Gui
 {
+namespace
+{
+void openJobRemedy(MainWindow &window, const Core::Problem &problem)
+{
+    const QString cluster = window.currentCluster();
+    const ClusterSource *facts = window.actionCenter().facts(cluster);
+    const bool resumes = problem.remedy == Core::Remedy::ResumeJob;
+    if (!facts || (!resumes && problem.remedy != Core::Remedy::AbandonJob))
+        return;
+    const Core::Jobs jobs = Core::jobsOf(*facts->snapshot());
+    const Core::Job *job = Core::firstWith(jobs, &Core::Job::id, problem.subject);
+    // A stage may need settings and passwords, which its page asks for.
+    if (resumes && job
+        && (job->intent.kind == Core::JobKind::Setup
+            || job->intent.kind == Core::JobKind::DiskReplacement)) {
+        window.showPanel(QStringLiteral("setup"));
+        window.page().setup().showStage(job->intent.subject);
+        return;
+    }
+    window.actionCenter().presentPlan(
+        cluster,
+        std::bind_front(resumes ? Core::planJobResumption : Core::planJobAbandonment,
+                        problem.subject));
+}
+} // namespace
+
 void linkProblemsPage(MainWindow &window)
 {
     const auto reveal = [&window](const Core::Problem &problem) {
@@ -28,5 +59,9 @@ void linkProblemsPage(MainWindow &window)
         return action ? &action->plan() : nullptr;
     });
     QObject::connect(&problems, &ProblemsPage::revealRequested, &window, reveal);
+    const auto openJob
+        = [&window](const Core::Problem &problem) { openJobRemedy(window, problem); };
+    QObject::connect(&problems, &ProblemsPage::remedyRequested, &window, openJob);
+    QObject::connect(&window.page().banner(), &HealthBanner::problemFixRequested, &window, openJob);
 }
 } // namespace Gui

@@ -46,6 +46,13 @@ class TstAnnouncer : public QObject
     std::unique_ptr<Outbox> m_outbox;
     std::unique_ptr<Announcer> m_announcer;
 
+    static IncidentRecord nodeWarning(const QString &id)
+    {
+        IncidentRecord record = nodeFailure(id);
+        record.severity = VerdictState::Warning;
+        return record;
+    }
+
 private slots:
     void init()
     {
@@ -151,21 +158,17 @@ private slots:
         QCOMPARE(queuedAlertsText(), u"opened:first"_s);
     }
 
-    void anActionSuppressesIncidentsThatEndWithIt()
+    void anOlderConsoleDelaysOnlyWarningsAndDropsNone()
     {
-        IncidentRecord drill = nodeFailure(u"drill"_s);
-        const IncidentRecord lasting = nodeFailure(u"lasting"_s, u"node2"_s);
-        IncidentRecord splitBrain = nodeFailure(u"split"_s, u"r1"_s);
-        splitBrain.type = IncidentType::SplitBrain;
-        QVERIFY(m_announcer->hasHeldIncidents({drill}, m_now));
-        QVERIFY(!m_announcer->hasHeldIncidents({splitBrain}, m_now));
-        m_announcer->update({drill, lasting, splitBrain}, m_now, ConsoleAction::Running);
-        drill.until = nightAt(90);
-        m_announcer->update({drill, lasting, splitBrain}, m_now, ConsoleAction::Running);
-        QCOMPARE(queuedAlertsText(), u"opened:split"_s);
+        IncidentRecord warning = nodeWarning(u"warning"_s);
+        const IncidentRecord critical = nodeFailure(u"critical"_s, u"node2"_s);
+        m_announcer->update({warning, critical}, m_now, ConsoleAction::Undescribed);
+        warning.until = nightAt(90);
+        m_announcer->update({warning, critical}, m_now, ConsoleAction::Undescribed);
+        QCOMPARE(queuedAlertsText(), u"opened:critical"_s);
         restart();
-        updateIncidents({drill, lasting, splitBrain});
-        QCOMPARE(queuedAlertsText(), u"opened:split opened:lasting"_s);
+        updateIncidents({warning, critical});
+        QCOMPARE(queuedAlertsText(), u"opened:critical ended:warning"_s);
     }
 
     void metricsAndAlertsSuppressTheSameIncidents()
@@ -174,8 +177,8 @@ private slots:
         updateIncidents({known});
         IncidentRecord splitBrain = nodeFailure(u"split"_s, u"r1"_s);
         splitBrain.type = IncidentType::SplitBrain;
-        const QList<IncidentRecord> records{nodeFailure(u"new"_s), splitBrain, known};
-        m_announcer->update(records, m_now, ConsoleAction::Running);
+        const QList<IncidentRecord> records{nodeWarning(u"new"_s), splitBrain, known};
+        m_announcer->update(records, m_now, ConsoleAction::Undescribed);
         const auto isAlerting = [&](const QString &incident, const QDateTime &now) {
             MetricSet metrics;
             addProblemMetrics(metrics, u"duo"_s,
@@ -191,7 +194,8 @@ private slots:
 
     void aLongActionDoesNotHideAnIncident()
     {
-        m_announcer->update({nodeFailure()}, nightAt(16 * 60), ConsoleAction::Running);
+        m_announcer->update({nodeWarning(u"first"_s)}, nightAt(16 * 60),
+                            ConsoleAction::Undescribed);
         QCOMPARE(queuedAlertsText(), u"opened:first"_s);
     }
 

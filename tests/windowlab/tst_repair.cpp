@@ -3,9 +3,10 @@
 #include "core/action/drbd/drbdpair.h"
 #include "core/action/engine/actionrunner.h"
 #include "core/action/steps/guestplan.h"
+#include "core/action/verbs/expectedeffects.h"
 #include "core/incidents/auditedincidents.h"
-#include "core/incidents/incidentactions.h"
 #include "core/model/health/savedcopies.h"
+#include "core/stack/stacks.h"
 #include "core/store/journal.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/base/storesource.h"
@@ -250,8 +251,9 @@ void TstRepair::aRepairLeadsToTheRecommendedRestore()
     assistant->showPage(SplitBrainDialog::Repair);
     assistant->findChild<QPushButton *>(u"repair/r2"_s)->click();
     auto *repairSheet = m_window->findChild<ActionSheet *>();
-    QVERIFY(
-        Core::isEffectOfAction(repairSheet->plan().verb, {.kind = Core::ProblemKind::SplitBrain}));
+    QVERIFY(Core::isAmongEffects(
+        {.kind = Core::ProblemKind::SplitBrain, .subject = repairSheet->plan().job.subject},
+        Core::expectedEffects(repairSheet->plan(), Core::withDetectedStack({}))));
     confirm(*repairSheet, u"node1 has the file server"_s);
     QVERIFY(Core::waitsForSavedCopy(103, *m_lab->snapshot()));
 

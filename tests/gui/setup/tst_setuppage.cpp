@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/setuphistory.h"
+#include "core/stack/stacks.h"
 #include "gui/actions/actionsheet.h"
 #include "gui/actions/actionsteps.h"
 #include "gui/setup/candidatebox.h"
@@ -267,16 +268,17 @@ private slots:
     {
         SetupDesk desk("installed");
         const Core::Problem noQuorum{.kind = Core::ProblemKind::QuorumLost};
-        QVERIFY(isEffectOfSetup({}, noQuorum, &desk.checks));
+        Core::ActionPlan test{.job = {Core::JobKind::Setup}};
+        const auto isEffect = [&](const Core::Problem &problem) {
+            return effectFilter(&test, Core::withDetectedStack({}), &desk.checks)(problem);
+        };
+        QVERIFY(isEffect(noQuorum));
         desk.machines.moment = "cluster";
         desk.check();
-        Core::ActionPlan test;
         test.changes.nodes.insert(SetupSample::n2, Core::NodeChange::Joins);
-        QVERIFY(!isEffectOfSetup(test, noQuorum, &desk.checks));
-        QVERIFY(isEffectOfSetup(test, {.kind = Core::ProblemKind::NodeLost, .subject = u"n2"_s},
-                                &desk.checks));
-        QVERIFY(!isEffectOfSetup(test, {.kind = Core::ProblemKind::NodeLost, .subject = u"n1"_s},
-                                 &desk.checks));
+        QVERIFY(!isEffect(noQuorum));
+        QVERIFY(isEffect({.kind = Core::ProblemKind::NodeLost, .subject = u"n2"_s}));
+        QVERIFY(!isEffect({.kind = Core::ProblemKind::NodeLost, .subject = u"n1"_s}));
     }
 
     void theQuorumServerIsOfferedForTheWatcher()

@@ -43,6 +43,13 @@ public:
         ++m_second;
     }
 
+    // The same with one poll a minute, for long periods.
+    void showSparsely(const Core::ClusterSnapshot &state, qint64 seconds)
+    {
+        for (const qint64 end = m_second + seconds; m_second < end; m_second += 59)
+            show(state);
+    }
+
     bool open(const QString &file)
     {
         QSignalSpy loaded(&store(), &Core::IncidentStore::loaded);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/expectedeffects.h"
 #include "core/incidents/acceptances.h"
 #include "core/incidents/incidentactions.h"
 #include "core/incidents/incidentexchange.h"
@@ -9,6 +10,7 @@
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/replicationjob.h"
+#include "core/stack/stacks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/incidents/trackedcluster.h"
@@ -48,6 +50,17 @@ QStringList allProblemCodes()
     for (int kind = 0; kind <= int(NoticeKind::AutoDiscard); ++kind)
         codes << RepairNotice{.kind = NoticeKind(kind)}.findingId();
     return codes;
+}
+} // namespace
+
+namespace
+{
+bool isEffectOfAction(const Verb &verb, Problem problem)
+{
+    const ClusterSnapshot healthy = Sample::proven();
+    if (!problem.resource.isEmpty())
+        problem.subject = problem.resource.text();
+    return isAmongEffects(problem, expectedEffects(planVerb(verb, healthy), healthy));
 }
 } // namespace
 
@@ -308,7 +321,7 @@ private slots:
         QVERIFY(!findPlannedActionFor({test}, lossOf(u"node2"_s), Sample::at(5)));
         test.outcome = Outcome{.kind = OutcomeKind::Failed};
         test.endedAt = Sample::at(10);
-        QVERIFY(isNodeOverdue(test, Sample::at(1000)));
+        QVERIFY(!findPlannedActionFor({test}, lossOf(u"node1"_s), Sample::at(20)));
     }
 
     void aClusterStopIsIgnoredOnceTheClusterIsHealthyAgain()

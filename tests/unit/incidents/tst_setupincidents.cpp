@@ -96,11 +96,12 @@ private slots:
         const QList<JournalEntry> actions{finishedStage("Add the quorum server", 0, 100)};
         const OutputOf output;
         const IncidentCondition loss{.type = IncidentType::QuorumServerLost,
-                                     .severity = VerdictState::Warning};
+                                     .severity = VerdictState::Warning,
+                                     .problem = u"quorum.serverLost"_s};
         TrackedIncident incident(loss, at(50), {view, at(50), output, actions}, {}, {});
-        incident.observe(loss, {view, at(900), output, actions});
+        incident.observe(loss, {view, at(150), output, actions});
         QVERIFY(incident.record().planned);
-        incident.observe(loss, {view, at(1100), output, actions});
+        incident.observe(loss, {view, at(170), output, actions});
         QVERIFY(!incident.record().planned);
     }
 };
