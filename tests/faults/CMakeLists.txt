@@ -3,5 +3,6 @@
 if(WIN32) # the training cluster is POSIX only
     return()
 endif()
-binome_test_folder(faults LIBS binome_core binome_labmech${plain} TIMEOUT 1200 LONG tst_safeguards tst_verbfaults
-    SOURCES faultycluster.cpp faultyconsole.cpp labprobes.cpp labscripts.cpp verbcases.cpp ../histories/writebook.cpp)
+binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 1200 LONG tst_lives tst_safeguards tst_verbfaults
+    SOURCES faultycluster.cpp faultyconsole.cpp labboard.cpp labprobes.cpp labscripts.cpp life.cpp lifejudge.cpp
+    routines.cpp verbcases.cpp virtualwatcher.cpp ../histories/writebook.cpp)

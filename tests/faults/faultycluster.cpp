@@ -29,7 +29,7 @@ const Lab::Resource &resourceOf(const Lab::World &world, const std::string &volu
 } // namespace
 
 FaultyCluster::FaultyCluster(quint64 seed)
-    : m_simulation(seededWorld(seed), m_fence), m_probes(m_simulation)
+    : m_simulation(seededWorld(seed), m_fence), m_probes(m_simulation, m_board, m_clock)
 {
     m_fence.bind(m_simulation);
     m_simulation.replication().onWrite = [this](const Lab::VolumeWrite &write) {
@@ -59,7 +59,13 @@ QString FaultyCluster::play(const QString &events)
 void FaultyCluster::pass(Lab::Time time)
 {
     for (const Lab::Time end = now() + time; now() < end;) {
-        m_simulation.runUntil(std::min(end, m_simulation.queue().next().value_or(end)));
+        if (now() >= m_nextTick) {
+            m_nextTick = now() + 3s;
+            consoleTick();
+            watcherTick();
+        }
+        m_simulation.runUntil(
+            std::min({end, m_nextTick, m_simulation.queue().next().value_or(end)}));
         for (const Lab::Guest &guest : world().guests) {
             if (Lab::runsOn(guest, 1) && Lab::runsOn(guest, 2))
                 m_ranTwice.insert(guest.vmid);

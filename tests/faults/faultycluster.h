@@ -26,6 +26,7 @@ public:
 
     Lab::Time now() { return m_simulation.queue().now(); }
     const Core::Clock &clock() const { return m_clock; }
+    LabBoard &board() { return m_board; }
     const Lab::World &world() const { return m_simulation.world(); }
     Lab::Simulation &simulation() { return m_simulation; }
     Core::SnapshotPtr snapshot() { return m_probes.poll(); }
@@ -33,11 +34,17 @@ public:
     const std::set<int> &guestsThatRanTwice() const { return m_ranTwice; }
     QStringList volumesWithLostWrites() const; // an acknowledged write is on neither disk
 
+    // Called every few seconds while time passes.
+    std::function<void()> consoleTick = [] {};
+    std::function<void()> watcherTick = [] {};
+
 private:
     Lab::VirtualFence m_fence;
     Lab::Simulation m_simulation;
     Testing::VirtualClock m_clock{[this] { return now(); }};
+    LabBoard m_board{m_simulation};
     LabProbes m_probes;
+    Lab::Time m_nextTick{0};
     Histories::WriteBook m_writes;
     std::set<int> m_ranTwice;
 };

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/faultyconsole.h"
 
+#include "core/action/run/jobrecord.h"
 #include "core/model/facts/firstof.h"
+
+#include <QUuid>
 
 namespace Faults
 {
@@ -37,7 +40,47 @@ FaultyConsole::FaultyConsole(FaultyCluster &cluster, Fault fault)
 
 ActionResult FaultyConsole::runPlan(const ActionPlan &plan)
 {
-    const Outcome outcome = Core::runPlan({plan, freshSnapshot()}, *this, cancellation);
+    return resultOf(Core::runPlan({plan, freshSnapshot()}, *this, cancellation));
+}
+
+ActionResult FaultyConsole::runJob(const ActionPlan &plan)
+{
+    const FreshPlan fresh{plan, freshSnapshot()};
+    const JobOrigin origin{QUuid::createUuid().toString(QUuid::Id128), QStringLiteral("admin@desk"),
+                           clock().now()};
+    m_renewedAt = m_cluster.now();
+    m_cluster.consoleTick = [this] {
+        if (m_cluster.now() - 15s >= m_renewedAt)
+            renewLease();
+    };
+    const Outcome outcome
+        = Core::runJob(fresh, jobOfPlan(fresh, origin), *this, m_cluster.board(), cancellation);
+    m_cluster.consoleTick = [] {};
+    if (!cancellation.abandoned())
+        m_cluster.board().releaseLease();
+    return resultOf(outcome);
+}
+
+void FaultyConsole::renewLease()
+{
+    if (!m_renewedAt || cancellation.abandoned())
+        return;
+    m_renewedAt = m_cluster.now();
+    m_cluster.board().renewLease();
+}
+
+Expected<void> FaultyConsole::confirmLease(int index, const StepInfo & /*next*/)
+{
+    if (m_fault.kind == FaultKind::Cancel && index == m_fault.step)
+        cancellation.cancel();
+    renewLease();
+    if (index == 0)
+        m_cluster.watcherTick();
+    return {};
+}
+
+ActionResult FaultyConsole::resultOf(const Outcome &outcome)
+{
     injectFault();
     if (cancellation.abandoned())
         return {{OutcomeKind::Unknown, m_fault.step}};
@@ -69,6 +112,7 @@ void FaultyConsole::injectFault()
 {
     if (!std::exchange(m_faultIsDue, false))
         return;
+    m_nextReplyIsLost = m_fault.kind == FaultKind::LostReply;
     m_nextCommandFails = m_fault.kind == FaultKind::FailingCommand;
     if (m_fault.kind == FaultKind::KilledConsole)
         cancellation.abandon();
@@ -82,9 +126,21 @@ Expected<CommandOutput> FaultyConsole::run(const NodeName &on, const Command &co
     m_sent = true;
     if (std::exchange(m_nextCommandFails, false))
         return CommandOutput{.exitCode = 1, .err = "injected failure\n"};
-    if (const auto output = m_cluster.run(nodeNumber(on), command, [this] { injectFault(); }))
-        return *output;
-    return connectionLost();
+    if (const QString file = command.arguments.value(3);
+        command.arguments == removeJobRecordCommand(file).arguments) {
+        m_cluster.board().remove(nodeNumber(on), file);
+        return CommandOutput{.exitCode = 0};
+    }
+    const auto output = m_cluster.run(nodeNumber(on), command, [this] { injectFault(); });
+    if (!output || losesReply())
+        return connectionLost();
+    return *output;
+}
+
+// Only the execution of a step loses a reply, not its start guard.
+bool FaultyConsole::losesReply()
+{
+    return m_shellsOfStep == 2 && std::exchange(m_nextReplyIsLost, false);
 }
 
 // A long wait is polled less often than requested, to keep the tests fast.
@@ -118,6 +174,8 @@ Expected<void> FaultyConsole::sendToBmc(const BmcRoute &of,
         return failure(ErrorKind::CommandFailed, message("injected failure"));
     command(nodeNumber(of.of));
     m_cluster.simulation().settle();
+    if (losesReply())
+        return connectionLost();
     return {};
 }
 

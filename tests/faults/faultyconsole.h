@@ -9,7 +9,7 @@
 
 namespace Faults
 {
-enum class FaultKind : quint8 { Events, FailingCommand, KilledConsole };
+enum class FaultKind : quint8 { Events, FailingCommand, KilledConsole, LostReply, Cancel };
 
 struct Fault {
     int step = -1; // -1: no fault
@@ -32,6 +32,7 @@ class FaultyConsole : public Core::Shell, private Testing::ShellEnvironment
 public:
     explicit FaultyConsole(FaultyCluster &cluster, Fault fault = {});
     ActionResult runPlan(const Core::ActionPlan &plan);
+    ActionResult runJob(const Core::ActionPlan &plan); // also publishes it on the nodes
 
     Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
                                             const Core::Command &command) override;
@@ -51,6 +52,10 @@ private:
 
     Core::Expected<void> sendToBmc(const Core::BmcRoute &of,
                                    const std::function<void(int node)> &command);
+    Core::Expected<void> confirmLease(int index, const Core::StepInfo &next) override;
+    ActionResult resultOf(const Core::Outcome &outcome);
+    void renewLease();
+    bool losesReply();
     void injectFault();
 
     FaultyCluster &m_cluster;
@@ -59,6 +64,8 @@ private:
     Lab::Time m_deadline{0};
     bool m_faultIsDue = false;
     bool m_nextCommandFails = false;
+    bool m_nextReplyIsLost = false;
+    std::optional<Lab::Time> m_renewedAt; // set while a job runs
     bool m_sent = false;
     int m_shellsOfStep = 0;
 };

@@ -116,9 +116,8 @@ Patch steadyFacts(const Lab::World &world, int node)
              Observed<BootGuests>{boot}}};
 }
 
-QList<Patch> contactAndPower(const Lab::World &world, int node)
+QList<Patch> contactAndPower(const Lab::World &world, int node, const Contact &contact)
 {
-    const Contact contact{isReachable(world, node) ? ContactState::Connected : ContactState::Lost};
     const BmcFact power{
         {BmcState{world.node(node).stage == Lab::Stage::Off ? PowerState::Off : PowerState::On}}};
     const BmcFact silence{{std::nullopt, Error{ErrorKind::Timeout, message("no reply"), {}}}};
@@ -145,8 +144,8 @@ bool isReachable(const Lab::World &world, int node)
     return world.node(node).running() && Lab::sshPath(world, world.nameOf(node));
 }
 
-LabProbes::LabProbes(Lab::Simulation &simulation)
-    : m_simulation(simulation), m_snapshot(withDetectedStack({}))
+LabProbes::LabProbes(Lab::Simulation &simulation, LabBoard &board, const Clock &clock)
+    : m_simulation(simulation), m_board(board), m_clock(clock), m_snapshot(withDetectedStack({}))
 {
     for (const int node : {1, 2}) {
         m_snapshot.machines[nodeName(node)].name = nodeName(node);
@@ -156,10 +155,17 @@ LabProbes::LabProbes(Lab::Simulation &simulation)
 
 QList<Patch> LabProbes::pollNode(int node)
 {
-    QList<Patch> patches = contactAndPower(m_simulation.world(), node);
+    const auto state
+        = isReachable(m_simulation.world(), node) ? ContactState::Connected : ContactState::Lost;
+    Contact contact = m_snapshot.machines[nodeName(node)].contact;
+    if (contact.state != state)
+        contact = {state, m_clock.now()};
+    QList<Patch> patches = contactAndPower(m_simulation.world(), node, contact);
     if (!isReachable(m_simulation.world(), node))
         return patches;
-    for (const auto &[id, answer] : probeOutputs(m_simulation, node)) {
+    Outputs outputs = probeOutputs(m_simulation, node);
+    outputs["jobs"].out = m_board.probeOutput(node);
+    for (const auto &[id, answer] : outputs) {
         const std::string output = std::to_string(answer.exit) + answer.out;
         if (std::exchange(m_lastOutputs[{node, id}], output) == output)
             continue;

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/patch.h"
 #include "mechanisms/simulation.h"
+#include "tests/faults/labboard.h"
 
 namespace Faults
 {
@@ -15,13 +16,15 @@ bool isReachable(const Lab::World &world, int node);
 class LabProbes
 {
 public:
-    explicit LabProbes(Lab::Simulation &simulation);
+    LabProbes(Lab::Simulation &simulation, LabBoard &board, const Core::Clock &clock);
     Core::SnapshotPtr poll();
 
 private:
     QList<Core::Patch> pollNode(int node);
 
     Lab::Simulation &m_simulation;
+    LabBoard &m_board;
+    const Core::Clock &m_clock;
     Core::ClusterSnapshot m_snapshot;
     std::map<std::pair<int, std::string>, std::string> m_lastOutputs; // by node and probe
 };

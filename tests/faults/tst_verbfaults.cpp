@@ -41,7 +41,8 @@ QList<Fault> faultsAt(int step, QRandomGenerator &random)
 
 QString describe(const Fault &fault)
 {
-    const QStringList names{fault.events, u"failing command"_s, u"killed console"_s};
+    const QStringList names{fault.events, u"failing command"_s, u"killed console"_s,
+                            u"lost reply"_s, u"cancel"_s};
     return u"%1 %2 step %3"_s
         .arg(names.at(int(fault.kind)), fault.midway ? u"during"_s : u"before"_s)
         .arg(fault.step + 1);
@@ -67,12 +68,17 @@ public:
         const bool observable = m_verb.kind != VerbKind::Identify; // no BMC reports its LED
         if (fault.step < 0 && done != observable)
             m_problems << u"wrong outcome without a fault"_s;
+        if (fault.kind == FaultKind::Cancel && m_result.outcome.kind != OutcomeKind::Cancelled)
+            m_problems << u"not cancelled"_s;
+        if (fault.kind == FaultKind::LostReply && m_result.outcome.kind == OutcomeKind::Failed)
+            m_problems << u"Failed, although the command ran"_s;
         if (done && !holds(m_verb))
             m_problems << u"Done, but it has not taken effect"_s;
         const std::set<int> downAtEnd = guestsDown();
         m_cluster.pass(10min);
         // A broken link or node needs its own repair before any command can succeed.
-        if (!done && m_result.outcome.step >= 0 && fault.kind != FaultKind::Events)
+        if (!done && m_result.outcome.step >= 0 && fault.kind != FaultKind::Events
+            && fault.kind != FaultKind::Cancel)
             followAdvice();
         judgeGuests(downAtEnd);
         for (const QString &volume : m_cluster.volumesWithLostWrites())
@@ -182,6 +188,12 @@ private slots:
         const ActionPlan &plan = undisturbed.plan();
         QVERIFY2(!plan.blocked(), qPrintable(logText(plan.findings.value(0).text)));
         QStringList problems = undisturbed.problemsAfter({});
+        const auto firstChange = std::ranges::find_if(plan.steps, [](const Step &step) {
+            return step.info.effect.kind != EffectKind::Check;
+        });
+        for (const FaultKind kind : {FaultKind::LostReply, FaultKind::Cancel})
+            problems << Trial(verbCase, seed)
+                            .problemsAfter({int(firstChange - plan.steps.cbegin()), kind});
         QRandomGenerator random(quint32(1000 * seed + index));
         for (int step = 0; step < int(plan.steps.size()); ++step) {
             if (plan.steps.size() > 1 && plan.steps[size_t(step)].info.safeState.text.isEmpty())

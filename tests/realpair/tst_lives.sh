@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_nights.sh BIN_FOLDER: generated nights on a reference cluster under `binomectl watch`. Each fault must raise one
-# alert while it lasts and one when it is over, and a planned action none. BINOME_NIGHTS lists the seeds (default: 585).
-# BINOME_EPISODES replaces the generated episodes, for example with "failed_stop:n1 lan:n2".
+# tst_lives.sh BIN_FOLDER: actions, faults and repairs on a reference cluster under `binomectl watch`. Each fault must
+# raise an alert while it lasts and one when it is over, also during an action. An action that goes as planned raises none.
+# BINOME_LIVES lists the seeds. Without it, BINOME_EPISODES lists the episodes, for example "failed_stop:n1 lan:n2".
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 if [ "${2:-}" != inside ]; then
@@ -15,11 +15,16 @@ fi
 source "${0%/*}/desk.sh"
 # shellcheck source=clusters.sh
 source "${0%/*}/clusters.sh"
+# shellcheck source=packages.sh
+source "${0%/*}/packages.sh"
+# shellcheck source=plannedwork.sh
+source "${0%/*}/plannedwork.sh"
 [ "$cluster" != inherited ] || subject=web # each member of a group raises an alert of its own
 
+# The watcher does not share the audit log of the console.
 start_watcher()
 {
-    "$binomectl" watch "$world/watch.json" >>"$world/watcher.log" 2>&1 &
+    BINOME_DATA=$world/watcher "$binomectl" watch "$world/watch.json" >>"$world/watcher.log" 2>&1 &
     watcher=$!
 }
 
@@ -41,7 +46,7 @@ is_healthy()
     wait_for_status 'Service +good.*Failover +good'
 }
 
-# fault TYPE CAUSE REPAIR. In a night with an even seed, the watcher restarts in between.
+# fault TYPE CAUSE REPAIR. In a life with an even seed, the watcher restarts in between.
 fault()
 {
     $2
@@ -63,14 +68,6 @@ episode_resource() { fault guest-failure crash_resource clean_up; }
 episode_link() { fault problem "unplug $node-cross" "plug $node-cross between"; }
 episode_quorum() { fault quorum-server-lost "power_off qs" "power_on qs"; }
 episode_power() { fault node-failure "power_off $node" "bring_back $node"; }
-episode_standby()
-{
-    routine node maintenance "$node"
-    routine node end-maintenance "$node"
-    is_healthy
-    expect_alerts ''
-}
-
 # The BMCs are on this network, so a fence device really fails if its monitor runs meanwhile.
 episode_lan()
 {
@@ -102,19 +99,8 @@ episode_failed_stop()
     alerts_match "$subject.* stop|$subject failed there"
 }
 
-episode_cluster_stop()
-{
-    act node stop-both "$node"
-    wait_for "$patience" is_off n1
-    wait_for "$patience" is_off n2
-    power_on n1
-    power_on n2
-    start_units_by_hand n1 n2
-    is_healthy
-    expect_alerts ''
-}
-
 start_reference_cluster
+add_bmcs_to_profile
 is_healthy
 touch "$world/alerts"
 install -m 755 /dev/stdin "$world/note-alert" <<END
@@ -123,20 +109,23 @@ import json, sys
 with open("$world/alerts", "a", encoding="utf-8") as alerts:
     print("{event} {type} {title} {message!r}".format(**json.load(sys.stdin)), file=alerts)
 END
-say "{\"language\": \"en\", \"clusters\": [{\"profile\": \"$world/profile.json\"}],
+say "{\"language\": \"en\", \"clusters\": [{\"profile\": \"$world/profile.json\", \"bmcPasswordFile\": \"$world/bmc-password\"}],
     \"targets\": [{\"type\": \"command\", \"command\": [\"$world/note-alert\"]}]}" >"$world/watch.json"
 start_watcher
 wait_for "$patience" like 'n1: connected.*n2: connected|n2: connected.*n1: connected' cat "$world/watcher.log"
 
-for seed in ${BINOME_NIGHTS:-585}; do
+for seed in ${BINOME_LIVES:-1}; do
+    # Each episode has at least two events. One fault in three happens during planned work.
     read -r -a episodes < <(python3 -c 'import random, sys
 random.seed(int(sys.argv[1]))
-kinds = random.sample(["resource", "link", "quorum", "power", "standby",
-                       "lan", "failure_in_standby", "crash_loop", "failed_stop", "cluster_stop"], 3)
+kinds = (random.sample(["resource", "link", "quorum", "power", "lan", "crash_loop", "failed_stop", "both_in_standby"], 2)
+         + random.sample(["failure_in_standby", "death_in_standby", "fault_during_reboot", "failed_drill", "failed_update"], 1)
+         + random.sample(["standby", "cluster_stop", "leave", "reboot", "shutdown", "fence", "drill", "modes", "move"], 2))
+random.shuffle(kinds)
 print(*(kind + ":" + random.choice(["n1", "n2"]) for kind in kinds))' "$seed")
-    [ -z "${BINOME_EPISODES:-}" ] || read -r -a episodes <<<"$BINOME_EPISODES"
+    [ -n "${BINOME_LIVES:-}" ] || read -r -a episodes <<<"${BINOME_EPISODES:-resource:n1 death_in_standby:n2 fault_during_reboot:n2}"
     for episode in "${episodes[@]}"; do
-        behaviour "night $seed: $episode"
+        behaviour "life $seed: $episode"
         node=${episode#*:} announced=$(wc -l <"$world/alerts")
         "episode_${episode%:*}"
         is_healthy

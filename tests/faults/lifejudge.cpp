@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/faults/lifejudge.h"
+
+#include <algorithm>
+
+namespace Faults
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// The token of this cluster, or the lease of a killed console, expires after a minute.
+constexpr auto announcedWithin = 100s;
+
+bool isAbout(const Watch::Alert &alert, const QString &trouble)
+{
+    const QString name = trouble.section(u' ', 1);
+    if (alert.type == u"guest-failure")
+        return trouble.startsWith(u"guest") && alert.subject == name;
+    if (alert.type == u"replication-lost" || alert.type == u"split-brain")
+        return trouble.startsWith(u"copy");
+    if (alert.type == u"node-failure")
+        return trouble.startsWith(u"node") && alert.subject.endsWith(name);
+    return alert.type == u"quorum-server-lost" && trouble == u"vote";
+}
+
+bool covers(const Watch::Alert &alert, const QString &trouble)
+{
+    static const QStringList wholeCluster{u"quorum-lost"_s, u"cluster-unreachable"_s,
+                                          u"fencing-failure"_s, u"fence-loop"_s};
+    if (isAbout(alert, trouble) || wholeCluster.contains(alert.type))
+        return true;
+    if (trouble.startsWith(u"guest"))
+        return alert.severity == u"critical" && alert.message.contains(trouble.section(u' ', 1));
+    return trouble.startsWith(u"copy") && alert.type == u"node-failure";
+}
+} // namespace
+
+QStringList troublesOf(const Lab::World &world)
+{
+    QStringList troubles;
+    for (const Lab::Guest &guest : world.guests) {
+        if (Lab::hostOf(guest) == 0)
+            troubles << u"guest %1"_s.arg(guest.vmid);
+    }
+    for (const Lab::Node &node : world.nodes) {
+        if (!node.running() || !node.cman)
+            troubles << u"node %1"_s.arg(node.id);
+    }
+    const auto isLost = [](const Lab::DrbdSide &side) {
+        return side.disk == Lab::Disk::Diskless || side.peerDisk == Lab::Disk::DUnknown;
+    };
+    for (const Lab::Resource &resource : world.resources) {
+        if (std::ranges::any_of(resource.sides, isLost))
+            troubles << u"copy "_s + QString::fromStdString(resource.name);
+    }
+    if (!world.quorum.running())
+        troubles << u"vote"_s;
+    return troubles;
+}
+
+bool LifeJudge::isAnnounced(const QString &trouble) const
+{
+    return std::ranges::any_of(
+        m_open, [&trouble](const Watch::Alert &alert) { return covers(alert, trouble); });
+}
+
+QStringList LifeJudge::check(const Lab::World &world, Lab::Time now,
+                             const QList<Watch::Alert> &alerts)
+{
+    QStringList complaints;
+    for (const Watch::Alert &alert : alerts) {
+        if (expectsSilence)
+            complaints << u"an alert although all went as planned: "_s + alert.title;
+        if (alert.event == Watch::AlertEvent::Ended)
+            m_open.remove(alert.incident);
+        else
+            m_open.insert(alert.incident, alert);
+    }
+    const QMap<QString, Lab::Time> earlier = std::exchange(m_unannouncedSince, {});
+    for (const QString &trouble : troublesOf(world)) {
+        const auto isIntended
+            = [&trouble](const QString &start) { return trouble.startsWith(start); };
+        if (isAnnounced(trouble) || std::ranges::any_of(intended, isIntended))
+            continue;
+        const Lab::Time since = *m_unannouncedSince.insert(trouble, earlier.value(trouble, now));
+        if (now - since > announcedWithin)
+            complaints << u"not announced: "_s + trouble;
+        for (const Watch::Alert &alert : alerts) {
+            if (isAbout(alert, trouble))
+                complaints << u"resolved while it lasts: "_s + trouble;
+        }
+    }
+    return complaints;
+}
+} // namespace Faults

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/watch/alert.h"
+#include "mechanisms/simulation.h"
+
+#include <QMap>
+
+namespace Faults
+{
+// What is wrong according to the simulation itself: "guest 100", "node 2", "copy r1", "vote".
+QStringList troublesOf(const Lab::World &world);
+
+// Compares the alerts with the troubles. It knows nothing of the product's problems or effects.
+class LifeJudge
+{
+public:
+    // Troubles that begin with one of these are intended, and need no alert.
+    QStringList intended;
+    bool expectsSilence = true; // no fault has happened since the cluster was last healthy
+
+    // Returns the complaints.
+    QStringList check(const Lab::World &world, Lab::Time now, const QList<Watch::Alert> &alerts);
+    QList<Watch::Alert> openAlerts() const { return m_open.values(); }
+
+private:
+    bool isAnnounced(const QString &trouble) const;
+
+    QMap<QString, Watch::Alert> m_open; // by incident
+    QMap<QString, Lab::Time> m_unannouncedSince;
+};
+} // namespace Faults

@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/stacks.h"
+#include "tests/faults/life.h"
+#include "tests/testmain.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Faults;
+
+// BINOME_LIVES=FIRST-LAST chooses the seeds.
+class TstLives : public QObject
+{
+    Q_OBJECT
+private slots:
+    void everyVerbIsLivedOrHasAReason()
+    {
+        FaultyCluster cluster(1);
+        QList<VerbKind> known = verbsWithoutRoutine().keys();
+        for (const Routine &routine : routinesOn(cluster.world(), 2, 100)) {
+            for (const Verb &verb : routine.verbs)
+                known << verb.kind;
+        }
+        const SnapshotPtr snapshot = cluster.snapshot();
+        for (const VerbEntry &entry : allVerbs())
+            QVERIFY2(known.contains(entry.kind) || !hasVerb(entry.kind, *snapshot), entry.word);
+    }
+
+    void faultsAreAnnouncedAndPlannedWorkIsNot_data()
+    {
+        QTest::addColumn<quint32>("seed");
+        const QStringList range
+            = qEnvironmentVariable("BINOME_LIVES", QStringLiteral("1-4")).split(u'-');
+        for (quint32 seed = range.first().toUInt(); seed <= range.last().toUInt(); ++seed)
+            QTest::addRow("%u", seed) << seed;
+    }
+
+    void faultsAreAnnouncedAndPlannedWorkIsNot()
+    {
+        QFETCH(quint32, seed);
+        Life life(seed);
+        life.live(10);
+        if (!life.complaints().isEmpty())
+            qInfo().noquote() << life.story().join(u'\n');
+        QVERIFY2(life.complaints().isEmpty(), qPrintable(life.complaints().value(0)));
+    }
+};
+
+BINOME_TEST(TstLives)
+#include "tst_lives.moc"
