@@ -9,7 +9,7 @@ bin=$(realpath "${1:?usage: demo.sh BIN_FOLDER OUTPUT_FOLDER}")
 output=$(realpath -m "${2:?usage: demo.sh BIN_FOLDER OUTPUT_FOLDER}")
 work=$(mktemp -d)
 cd "$work"
-export BINOME_DATA=$work/data XDG_RUNTIME_DIR=$work QT_QPA_PLATFORM=offscreen
+export BINOME_DATA=$work/data XDG_RUNTIME_DIR=$work QT_QPA_PLATFORM=offscreen DBUS_SYSTEM_BUS_ADDRESS=disabled:
 export QT_LOGGING_RULES=binome.ssh=false # the connection to node2 is expected to fail
 
 lab() { "$bin/binome-lab" "$@" --dir "$work/machines"; }

@@ -9,7 +9,7 @@ lab_program=$1
 shift
 binomectl=("$@")
 work=$(mktemp -d)
-export BINOME_DATA=$work/data
+export BINOME_DATA=$work/data DBUS_SYSTEM_BUS_ADDRESS=disabled:
 lab() { "$lab_program" "$@" --dir "$work/lab"; }
 trap 'lab down >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
 

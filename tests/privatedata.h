@@ -27,6 +27,7 @@ public:
         // Qt stores its own files here, such as the state of file dialogs.
         redirect("XDG_CONFIG_HOME", "config");
         redirect("XDG_DATA_HOME", "data");
+        qputenv("DBUS_SYSTEM_BUS_ADDRESS", "disabled:"); // an action would contact logind
     }
 
 private:

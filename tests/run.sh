@@ -35,6 +35,7 @@ crash_reports='\*\*\*Exception:|Received signal [0-9]|Segmentation fault|[0-9] (
 decoy=$(mktemp -d)
 trap 'rm -rf "$decoy"' EXIT
 export BINOME_DATA=$decoy/binome XDG_CONFIG_HOME=$decoy XDG_DATA_HOME=$decoy
+export DBUS_SYSTEM_BUS_ADDRESS=disabled: # an action would contact logind
 
 # Reports go to files, because a test may expect its program to fail and ignore the output.
 export ASAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":detect_stack_use_after_return=1"

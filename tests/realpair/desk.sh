@@ -23,7 +23,7 @@ write_profile()
     done
     say "{\"formatVersion\": 1, \"name\": \"realpair\", \"role\": \"administrator\", \"machines\": [$machines]}" \
         >"$world/profile.json"
-    export BINOME_DATA=$world/desk/binome LC_ALL=C.UTF-8
+    export BINOME_DATA=$world/desk/binome LC_ALL=C.UTF-8 DBUS_SYSTEM_BUS_ADDRESS=disabled:
 }
 # Callers poll, or expect a failure, so a crash is recorded here and fails the test when it ends.
 ctl()

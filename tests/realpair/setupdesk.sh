@@ -9,7 +9,7 @@ start_bare_machines()
 {
     local name
     start_cluster true
-    export BINOME_DATA=$world/desk/binome LC_ALL=C.UTF-8
+    export BINOME_DATA=$world/desk/binome LC_ALL=C.UTF-8 DBUS_SYSTEM_BUS_ADDRESS=disabled:
     for name in n1 n2 qs; do wait_for "$patience" on "$name" systemctl is-active ssh; done
 }
 

@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR source=../ci/fixture.sh disable=SC2317 # functions are called through expect
 source "$1/tests/ci/fixture.sh"
 bin=$2
-export BINOME_DATA=$work/data LC_ALL=C.UTF-8
+export BINOME_DATA=$work/data LC_ALL=C.UTF-8 DBUS_SYSTEM_BUS_ADDRESS=disabled:
 profile=$work/lab/profile.json
 
 lab() { "$bin/binome-lab" "$@" --dir "$work/lab"; }

@@ -12,7 +12,7 @@ source "${self%/*}/judge.sh"
 all_scenes=(setup second_guest migration maintenance update fence power_on power_drill network_drill quorum_drill
     cable loose_cable disk stop cold_start)
 binomectl=$1/binomectl
-export BINOME_DATA=$state/desk LC_ALL=C.UTF-8
+export BINOME_DATA=$state/desk LC_ALL=C.UTF-8 DBUS_SYSTEM_BUS_ADDRESS=disabled:
 
 ctl()
 {

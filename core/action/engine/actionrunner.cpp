@@ -6,6 +6,7 @@
 #include "core/action/engine/approval.h"
 #include "core/action/verbs/aftermath.h"
 #include "core/base/lockfile.h"
+#include "core/base/sleepinhibitor.h"
 #include "core/base/whendone.h"
 #include "core/plan/verbs.h"
 
@@ -84,6 +85,7 @@ void ActionRun::recall()
 }
 
 struct ActionRunner::Running {
+    SleepInhibitor sleepInhibitor;
     ActionRunPtr run;
     std::unique_ptr<ActionWork> work;
     QTimer refresher; // renews the lease on the nodes
