@@ -263,6 +263,11 @@ StageReport checkAlerts(const SetupState &state)
             return report.withConclusion(StageState::Ready,
                                          Message::tr("The watcher cannot reach %1", {node.text()}));
     }
+    for (const NodeName &machine : state.surveys.keys()) {
+        if (state.of(machine).has("monitor-expires") && !hasManualWatcherEntry(state))
+            return report.withConclusion(
+                StageState::Ready, Message::tr("The login on %1 will expire", {machine.text()}));
+    }
     if (watcher.configuration[u"targets"].toArray().isEmpty())
         report.warn(
             "setup.alerts.targets",

@@ -20,7 +20,7 @@ const QString monitorSudoPath = u"/etc/sudoers.d/binome-monitor"_s;
 const QString monitorSshdPath = u"/etc/ssh/sshd_config.d/binome-monitor.conf"_s;
 const QString monitorKeysPath = u"/var/lib/binome-monitor/.ssh/authorized_keys"_s;
 
-constexpr auto monitorSudoRules = R"(Defaults:binome-monitor env_reset, !log_allowed, !pam_session
+constexpr QStringView monitorSudoRules = uR"(Defaults:binome-monitor %1
 binome-monitor ALL=(root) NOPASSWD: /usr/local/lib/binome/binome-query
 )";
 constexpr QStringView monitorSshdRules = uR"(Match User binome-monitor
@@ -59,6 +59,17 @@ QList<Probe> privilegedProbesOf(const SetupState &state, const NodeName &machine
     return probes;
 }
 
+// The optional settings only keep each query out of the machine's logs.
+QByteArray monitorSudoRulesFor(const MachineSurvey &survey)
+{
+    QStringList defaults{u"env_reset"_s};
+    for (const QString &setting : {u"log_allowed"_s, u"pam_session"_s}) {
+        if (!survey.values("sudo-lacks").contains(setting))
+            defaults << u'!' + setting;
+    }
+    return monitorSudoRules.arg(defaults.join(u", "_s)).toUtf8();
+}
+
 // The key is written last, so that no login is possible before the restrictions apply.
 QList<NewFile> monitorFilesOf(const SetupState &state, const NodeName &machine)
 {
@@ -74,11 +85,12 @@ QList<NewFile> monitorFilesOf(const SetupState &state, const NodeName &machine)
     for (const QString &key :
          state.spec.settings[monitorKeySetting()].split(u';', Qt::SkipEmptyParts))
         keys += "restrict " + key.trimmed().toUtf8() + '\n';
-    QList<NewFile> files{{machine, monitorQueryPath,
-                          "#!/bin/sh\n" + nodeScript(u"binome-query"_s).toUtf8(), u"755"_s},
-                         {machine, monitorProbesPath, probes},
-                         {machine, monitorSudoPath, monitorSudoRules, u"440"_s},
-                         {machine, monitorSshdPath, monitorSshdRules.arg(ids.join(u',')).toUtf8()}};
+    QList<NewFile> files{
+        {machine, monitorQueryPath, "#!/bin/sh\n" + nodeScript(u"binome-query"_s).toUtf8(),
+         u"755"_s},
+        {machine, monitorProbesPath, probes},
+        {machine, monitorSudoPath, monitorSudoRulesFor(state.of(machine)), u"440"_s},
+        {machine, monitorSshdPath, monitorSshdRules.arg(ids.join(u',')).toUtf8()}};
     if (!keys.isEmpty()) // another workstation may have added keys
         files.append({machine, monitorKeysPath, keys});
     return files;
@@ -93,7 +105,7 @@ bool isMonitorFileCurrent(const NewFile &file, const SetupState &state)
 
 bool isMonitorLoginCurrent(const SetupState &state, const NodeName &machine)
 {
-    return state.of(machine).has("monitor-account")
+    return state.of(machine).has("monitor-account") && !state.of(machine).has("monitor-expires")
         && std::ranges::all_of(monitorFilesOf(state, machine), [&state](const NewFile &file) {
                return isMonitorFileCurrent(file, state);
            });
@@ -114,7 +126,10 @@ std::vector<Step> monitorLoginSteps(const SetupState &state, const NodeName &mac
         steps.push_back(installStep(machine, {{"sudo", "sudo"}}, state.of(machine)));
     steps.push_back(stepWithStateTests(
         {.title = Message::tr("Create the account binome-monitor on %1", name)},
-        {{machine, monitorLoginCommand(u"create"_s, u"useradd binome-monitor"_s)}},
+        {{machine,
+          monitorLoginCommand(
+              u"create"_s,
+              u"useradd --system binome-monitor; chage -M -1 -E -1 binome-monitor"_s)}},
         {{machine, commandLine({u"id"_s, u"binome-monitor"_s}),
           Message::tr("The account was not created.")}}));
     const Step activate = stepWithStateTests(
@@ -203,7 +218,7 @@ std::vector<Step> missingMonitorLoginSteps(const SetupState &state, const NodeNa
 
 QByteArray monitorLoginSurvey()
 {
-    return "holds monitor-account id binome-monitor\nencoded monitor-keys cat "
+    return nodeScript(u"survey-monitor-login.sh"_s).toUtf8() + "encoded monitor-keys cat "
         + quoted(monitorKeysPath) + '\n'
         + shellLine({u"sha256sum"_s,
                      {monitorQueryPath, monitorProbesPath, monitorSudoPath, monitorSshdPath,

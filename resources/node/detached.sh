@@ -12,8 +12,10 @@ err=$(mktemp) || exit
 exec 3<"$out" 4<"$err" 5<&0 6>"$out" 7>"$err"
 rm -f "$out" "$err"
 setsid "$@" <&5 >&6 2>&7 3<&- 4<&- 5<&- 6>&- 7>&- &
-tail -n +1 -f -s 0.2 --pid=$! <&3
+# The tail of uutils does not follow its standard input.
+while kill -0 $! 2>/dev/null && cat <&3; do sleep 0.2; done
 wait $!
 status=$?
+cat <&3
 cat <&4 >&2
 exit $status

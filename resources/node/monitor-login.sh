@@ -12,7 +12,9 @@ home=/var/lib/$user sshd_file=/etc/ssh/sshd_config.d/$user.conf sudo_file=/etc/s
 
 case $1 in
 create)
-  id $user >/dev/null 2>&1 || useradd --no-create-home --home-dir $home --password '*' --shell /bin/sh $user
+  id $user >/dev/null 2>&1 || useradd --system --no-create-home --home-dir $home --password '*' --shell /bin/sh $user
+  # sshd refuses even a key once the password or the account has expired.
+  chage --lastday -1 --maxdays -1 --inactive -1 --expiredate -1 $user
   # On Proxmox VE, the journal shows when the files of /etc/pve change.
   [ ! -d /etc/pve ] || usermod --append --groups systemd-journal $user
   install -d -m 755 -o root -g root $home $home/.ssh $lib $lib/tools

@@ -78,6 +78,16 @@ private slots:
         QVERIFY(!text.contains("drbd-config")); // it holds the shared secret
     }
 
+    void theSudoRulesOmitSettingsThatAMachineLacks()
+    {
+        Pair pair("complete");
+        pair.spec.settings.given.insert(u"monitorKey"_s, u"ssh-ed25519 AAAA1"_s);
+        pair.fact(pve1, "sudo-lacks", "log_allowed\npam_session");
+        const QByteArray text = commands(pair.plan("monitor-login"));
+        QCOMPARE(text.count("binome-monitor env_reset\n"), 1);
+        QVERIFY(text.contains("binome-monitor env_reset, !log_allowed, !pam_session\n"));
+    }
+
     void anOldClusterBuiltByHandIsNotBlocked()
     {
         Pair pair("complete");
