@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/sshconnect.h"
 
+#include "core/base/log.h"
 #include "core/transport/hostrecords.h"
 #include "core/transport/sshalgorithms.h"
 #include "core/transport/sshlog.h"
@@ -141,8 +142,12 @@ Expected<void> confirmHostKeyWithUser(const SshEndpoint &endpoint, const HostRec
                                    QString::fromLatin1(key.type()),
                                    key.sha256(),
                                    key.md5()};
-    if (worker.askToTrustHostKey(question))
-        return records.add(key);
+    if (worker.askToTrustHostKey(question)) {
+        // A full disk must not prevent the connection. The next one asks about the key again.
+        if (const Expected<void> stored = records.add(key); !stored)
+            qCWarning(lcSsh).noquote() << logText(stored.error().what);
+        return {};
+    }
     if (worker.stopped())
         return tl::unexpected(connectionClosedError());
     return tl::unexpected(sshError(endpoint, ErrorKind::HostKeyChanged,

@@ -26,6 +26,7 @@ class TstSshHostKeys : public LoginFixture
 private slots:
     void knownHostNeedsNoPrompt();
     void anUnknownHostKeyIsConfirmedAndRemembered();
+    void anAcceptedKeyThatCannotBeStoredIsConfirmedAgain();
     void declinedHostKeyIsNotRemembered();
     void changedHostKeyFailsWithoutAPrompt();
     void otherRecordedKeyTypeStopsTheLogin();
@@ -57,6 +58,22 @@ void TstSshHostKeys::anUnknownHostKeyIsConfirmedAndRemembered()
     connectTo(endpointOf(server));
     QCOMPARE(m_session->state(), TransportState::Ready);
     QCOMPARE(m_hostKeys.size(), 1);
+}
+
+void TstSshHostKeys::anAcceptedKeyThatCannotBeStoredIsConfirmedAgain()
+{
+    SshServer server;
+    const QString plainFile = m_knownHosts;
+    QVERIFY(fill(plainFile, "\n"));
+    m_knownHosts += QStringLiteral("/unwritable");
+    const SshEndpoint endpoint = endpointOf(server);
+    m_knownHosts = plainFile;
+    m_answers = decltype(m_answers){QStringLiteral("right")};
+    for (const int questions : {1, 2}) {
+        connectTo(endpoint);
+        QCOMPARE(m_session->state(), TransportState::Ready);
+        QCOMPARE(m_hostKeys.size(), questions);
+    }
 }
 
 void TstSshHostKeys::declinedHostKeyIsNotRemembered()
