@@ -20,6 +20,7 @@ namespace
 // bytes hold the extended code.
 constexpr int sqliteBusyCode = 5; // SQLITE_BUSY
 constexpr int sqliteCorruptCode = 11; // SQLITE_CORRUPT
+constexpr int sqliteFullCode = 13; // SQLITE_FULL
 constexpr int sqliteNotADatabaseCode = 26; // SQLITE_NOTADB
 constexpr qint64 formatVersion = 1; // shared by all database files
 
@@ -159,6 +160,11 @@ bool Sqlite::isCorruptionError(const Error &error)
 bool Sqlite::isLocked(const Error &error)
 {
     return (error.detail.toInt() & 0xff) == sqliteBusyCode;
+}
+
+bool Sqlite::isDiskFull(const Error &error)
+{
+    return (error.detail.toInt() & 0xff) == sqliteFullCode;
 }
 
 Expected<QString> Sqlite::renameDamagedFile()

@@ -60,6 +60,7 @@ public:
 
     static bool isCorruptionError(const Error &error); // not an SQLite file, or corrupt
     static bool isLocked(const Error &error); // by another connection
+    static bool isDiskFull(const Error &error);
 
 private:
     // Closes the file and renames it to an unused name, PATH.bad-DATE, so that nothing is

@@ -170,12 +170,22 @@ Alert summaryAlert(const QString &cluster, const QList<IncidentRecord> &records,
             .event = AlertEvent::Opened,
             .at = now,
             .cluster = cluster,
-            .type = u"summary"_s,
+            .type = summaryType.toString(),
             .severity = severityCode(VerdictState::Warning),
             .from = now,
             .title = toSingleAlertLine(rendered(title)),
             .message = joinedLines(lines),
             .audience = AlertAudience::Reading};
+}
+
+Alert watcherAlert(AlertEvent event, QStringView type, const IncidentRecord &fault,
+                   const QDateTime &now)
+{
+    const QString source = rendered(Message::tr("Watcher on %1", {QSysInfo::machineHostName()}));
+    Alert alert = alertOf(event, source, fault, now);
+    alert.cluster.clear();
+    alert.type = type.toString();
+    return alert;
 }
 
 Alert testAlert(const QDateTime &now)

@@ -14,6 +14,12 @@ enum class AlertEvent : quint8 { Opened, Worsened, Ended, Test };
 // other targets receive only the summary.
 enum class AlertAudience : quint8 { All, Tracking, Reading };
 
+// The types of the alerts that are not about a cluster's incident.
+inline constexpr QStringView summaryType = u"summary";
+inline constexpr QStringView failingTargetType = u"watcher-target";
+inline constexpr QStringView failingStorageType = u"watcher-storage";
+inline constexpr QStringView droppedAlertsType = u"watcher-queue";
+
 // One message for the targets. Its text is already translated, so any thread can send it.
 struct Alert {
     QString id; // unique, and the same in every attempt to send it
@@ -31,7 +37,8 @@ struct Alert {
     QString message = {};
     // The remaining recipients of a partly delivered mail. Empty means all recipients.
     QStringList recipients = {};
-    AlertAudience audience = AlertAudience::All; // not stored
+    AlertAudience audience = AlertAudience::All;
+    bool reachedSomeone = false; // whether any target has accepted it
     friend bool operator==(const Alert &, const Alert &) = default;
 };
 
@@ -42,6 +49,9 @@ Alert alertOf(AlertEvent event, const QString &cluster, const Core::IncidentReco
               const QDateTime &now);
 // Summarizes the warnings that a cluster already had when the watcher started.
 Alert summaryAlert(const QString &cluster, const QList<Core::IncidentRecord> &records,
+                   const QDateTime &now);
+// Reports a fault of the watcher itself, so the alert has no cluster.
+Alert watcherAlert(AlertEvent event, QStringView type, const Core::IncidentRecord &fault,
                    const QDateTime &now);
 Alert testAlert(const QDateTime &now);
 

@@ -13,6 +13,7 @@ class AlertmanagerTarget final : public Target
 public:
     explicit AlertmanagerTarget(Server server); // `server` has Alertmanager's base URL
     SendResult send(const Alert &alert, const SendLimits &limits) const override;
+    QStringList destination() const override { return {m_server.url}; }
     bool needsRefresh() const override { return true; }
     // Alertmanager's default group_wait is 30 seconds.
     std::chrono::milliseconds notificationDelay() const override

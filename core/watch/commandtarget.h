@@ -13,6 +13,7 @@ class CommandTarget final : public Target
 public:
     explicit CommandTarget(QStringList command); // the program, then its arguments
     SendResult send(const Alert &alert, const SendLimits &limits) const override;
+    QStringList destination() const override { return m_command; }
 
 private:
     const QStringList m_command;

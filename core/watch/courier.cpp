@@ -107,6 +107,8 @@ bool Courier::updateQueue(const Alert &alert, const SendResult &result)
         = result ? QStringList() : result.error().remainingRecipients;
     const bool hasExpired = !alert.recipients.isEmpty()
         && alert.at.addDays(deferredMailDays) < QDateTime::currentDateTimeUtc();
+    if (remaining)
+        m_outbox.markReached(alert);
     if (hasExpired || (remaining && remaining->isEmpty())) {
         m_outbox.remove(name(), alert.id);
         return true;
@@ -125,12 +127,14 @@ void Courier::finish(const Alert &alert, const SendResult &result)
         emit delivered(alert);
     if (!wasQueued && !result)
         m_refreshes.clear(); // the next refresh replaces them
+    const std::chrono::seconds loginPause = m_loginBackoff.pauseAfter(result);
     if (!updateQueue(alert, result))
-        return scheduleRetry(alert, result.error());
+        return scheduleRetry(alert, result.error(), loginPause);
+    const bool wasFailing = std::exchange(m_lastError, std::nullopt).has_value();
     if (!result)
         emit notice(Message::tr("Target %1 did not deliver “%2” to everyone: %3.",
                                 {name(), alert.title, MessageList{result.error().what}}));
-    else if (!std::exchange(m_reportedFailure, {}).isEmpty())
+    else if (wasFailing)
         emit notice(Message::tr("Target %1 accepts alerts again.", {name()}));
     m_notifiesAt.removeIf([](const auto &entry) { return entry.value().hasExpired(); });
     if (wasQueued && alert.event == AlertEvent::Opened)
@@ -141,15 +145,22 @@ void Courier::finish(const Alert &alert, const SendResult &result)
     sendNext();
 }
 
-void Courier::scheduleRetry(const Alert &alert, const SendError &error)
+void Courier::scheduleRetry(const Alert &alert, const SendError &error,
+                            std::chrono::seconds loginPause)
 {
     const QList<Alert> queue = m_outbox.queue(name());
     if (std::ranges::count(queue, alert.id, &Alert::id) > 0)
         ++m_failures[alert.id];
-    if (std::exchange(m_reportedFailure, error.what) != error.what)
+    const bool isRepeated = error.repeats(std::exchange(m_lastError, error));
+    const std::chrono::milliseconds pause = std::max(error.retryAfter, loginPause);
+    if (loginPause > 0s)
+        emit notice(Message::tr("Target %1 refused the login: %2. To avoid locking the account, "
+                                "the next attempt is in %3, or when the watcher restarts.",
+                                {name(), MessageList{error.what}, pause}));
+    else if (!isRepeated)
         emit notice(Message::tr("Cannot send to target %1: %2. Retrying.",
                                 {name(), MessageList{error.what}}));
-    m_pause = QDeadlineTimer(error.retryAfter);
+    m_pause = QDeadlineTimer(pause);
     // The server works, so alerts that have not been delivered to anyone need not wait.
     const bool isPartial = error.remainingRecipients || !alert.recipients.isEmpty();
     const auto isUntried = [this](const Alert &queuedAlert) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/watch/backgroundsender.h"
+#include "core/watch/loginbackoff.h"
 #include "core/watch/outbox.h"
 
 #include <QDeadlineTimer>
@@ -20,6 +21,9 @@ public:
 
     const QString &name() const { return m_target.name; }
     std::optional<bool> lastAttemptSucceeded() const { return m_succeeded; }
+    // Why the last attempt will be repeated. Empty after a delivery.
+    const std::optional<SendError> &lastError() const { return m_lastError; }
+    std::chrono::nanoseconds remainingPause() const { return m_pause.remainingTimeAsDuration(); }
     // Repeats the open incidents, if the target needs that. These alerts are not queued.
     void refresh(const QList<Alert> &open);
 
@@ -37,7 +41,7 @@ private:
     // Returns false if the alert stays queued.
     bool updateQueue(const Alert &alert, const SendResult &result);
     void finish(const Alert &alert, const SendResult &result);
-    void scheduleRetry(const Alert &alert, const SendError &error);
+    void scheduleRetry(const Alert &alert, const SendError &error, std::chrono::seconds loginPause);
 
     const NamedTarget m_target;
     Outbox &m_outbox;
@@ -45,8 +49,9 @@ private:
     QHash<QString, int> m_failures; // failures per alert since the last success
     std::chrono::seconds m_retryDelay{0};
     std::optional<bool> m_succeeded;
-    Core::Message m_reportedFailure;
-    QDeadlineTimer m_pause; // from Retry-After
+    std::optional<SendError> m_lastError;
+    LoginBackoff m_loginBackoff;
+    QDeadlineTimer m_pause; // after Retry-After or a refused login
     QHash<IncidentKey, QDeadlineTimer> m_notifiesAt; // see Target::notificationDelay()
     std::optional<Alert> m_sendingAlert;
     QFuture<SendResult> m_sending;

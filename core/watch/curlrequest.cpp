@@ -8,8 +8,11 @@ using namespace Core;
 
 namespace
 {
-size_t discardReply(char *, size_t size, size_t count, void *)
+size_t keepStartOfReply(char *data, size_t size, size_t count, void *into)
 {
+    constexpr qsizetype keptBytes = 64 * 1024;
+    auto &reply = *static_cast<QByteArray *>(into);
+    reply.append(data, std::min(qsizetype(size) * qsizetype(count), keptBytes - reply.size()));
     return size * count;
 }
 } // namespace
@@ -28,7 +31,8 @@ CurlRequest::CurlRequest(const Server &server, const SendLimits &limits) : m_lim
     set(CURLOPT_NOPROGRESS, 0L);
     set(CURLOPT_XFERINFOFUNCTION, &abortIfCancelled);
     set(CURLOPT_XFERINFODATA, this);
-    set(CURLOPT_WRITEFUNCTION, &discardReply);
+    set(CURLOPT_WRITEFUNCTION, &keepStartOfReply);
+    set(CURLOPT_WRITEDATA, &m_reply);
 }
 
 CurlRequest::~CurlRequest()
@@ -60,6 +64,14 @@ SendResult CurlRequest::perform()
         return failure(
             ErrorKind::Timeout,
             Message::tr("no reply within %1", {std::chrono::milliseconds(m_limits.timeout)}));
+    if (result == CURLE_LOGIN_DENIED)
+        return failure(ErrorKind::AuthRefused,
+                       Message::tr("the server refused the login or its method"));
+    long proxyStatus = 0;
+    curl_easy_getinfo(m_handle, CURLINFO_HTTP_CONNECTCODE, &proxyStatus);
+    if (proxyStatus >= 400)
+        return failure(proxyStatus == 407 ? ErrorKind::AuthRefused : ErrorKind::Refused,
+                       Message::tr("the proxy replied with status %1", {qint64(proxyStatus)}));
     const QString reason = QString::fromUtf8(curl_easy_strerror(result));
     if (status() >= 400)
         return failure(ErrorKind::Refused,

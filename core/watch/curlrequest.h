@@ -25,12 +25,14 @@ public:
 
     SendResult perform();
     qint64 status() const;
+    const QByteArray &reply() const { return m_reply; } // the first 64 KiB of an HTTP body
     std::chrono::seconds retryAfter() const; // 0 if the reply has no Retry-After header
 
 private:
     static int abortIfCancelled(void *request, curl_off_t, curl_off_t, curl_off_t, curl_off_t);
 
     const SendLimits &m_limits;
+    QByteArray m_reply;
     CURL *m_handle = nullptr;
     curl_slist *m_list = nullptr;
 };

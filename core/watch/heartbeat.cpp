@@ -18,26 +18,30 @@ Heartbeat::Heartbeat(HeartbeatConfig config, std::function<bool()> isHealthy)
 
 void Heartbeat::sendHeartbeatRequest()
 {
-    if (m_sending)
+    if (m_sending || !m_pause.hasExpired())
         return;
     if (!m_isHealthy())
-        return report(Message::tr("it is suspended while no target accepts alerts"));
+        return report(failure(ErrorKind::Refused,
+                              Message::tr("it is suspended while an alert has reached nobody")));
     m_sending = true;
     const auto request
         = [server = m_config.server](const SendLimits &limits) { return httpGet(server, limits); };
     whenDone(m_sender.start(request), this, [this](const SendResult &result) {
         m_sending = false;
-        report(result ? Message() : result.error().what);
+        m_pause = QDeadlineTimer(m_loginBackoff.pauseAfter(result));
+        report(result);
     });
 }
 
-void Heartbeat::report(const Message &problem)
+void Heartbeat::report(const SendResult &result)
 {
-    emit attempted(problem);
-    if (std::exchange(m_problem, problem) == problem)
-        return;
-    emit notice(problem.isEmpty()
-                    ? Message::tr("The heartbeat is sent again.")
-                    : Message::tr("The heartbeat is not sent: %1.", {MessageList{problem}}));
+    emit attempted(result ? Message() : result.error().what);
+    if (result) {
+        if (std::exchange(m_problem, std::nullopt))
+            emit notice(Message::tr("The heartbeat is sent again."));
+    } else if (!result.error().repeats(std::exchange(m_problem, result.error()))) {
+        emit notice(
+            Message::tr("The heartbeat is not sent: %1.", {MessageList{result.error().what}}));
+    }
 }
 } // namespace Watch

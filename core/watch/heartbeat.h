@@ -3,8 +3,10 @@
 #pragma once
 
 #include "core/watch/backgroundsender.h"
+#include "core/watch/loginbackoff.h"
 #include "core/watch/watchconfig.h"
 
+#include <QDeadlineTimer>
 #include <QTimer>
 
 namespace Watch
@@ -26,11 +28,13 @@ signals:
 
 private:
     void sendHeartbeatRequest();
-    void report(const Core::Message &problem); // an empty message means no problem
+    void report(const SendResult &result);
 
     const HeartbeatConfig m_config;
     const std::function<bool()> m_isHealthy;
-    Core::Message m_problem;
+    std::optional<SendError> m_problem;
+    LoginBackoff m_loginBackoff;
+    QDeadlineTimer m_pause;
     bool m_sending = false;
     QTimer m_timer;
     BackgroundSender m_sender{timeout};

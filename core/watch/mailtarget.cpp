@@ -43,8 +43,10 @@ QByteArray mailThreadId(const Alert &alert)
 }
 } // namespace
 
-MailTarget::MailTarget(Server server, MailSecurity security, Envelope envelope)
-    : m_server(std::move(server)), m_security(security), m_envelope(std::move(envelope))
+MailTarget::MailTarget(Server server, MailSecurity security, Envelope envelope,
+                       const std::optional<OAuthConfig> &oauth)
+    : m_server(std::move(server)), m_security(security), m_envelope(std::move(envelope)),
+      m_oauth(oauth ? std::make_unique<OAuthClient>(*oauth) : nullptr)
 {
 }
 
@@ -57,7 +59,18 @@ SendResult MailTarget::send(const Alert &alert, const SendLimits &limits) const
             [&alert](const QString &item) { return !alert.recipients.contains(item); });
     if (envelope.to.isEmpty()) // the remaining recipients are no longer configured
         return {};
-    return smtpSend(m_server, m_security, envelope, composeAlertMail(alert, m_envelope), limits);
+    Server server = m_server;
+    if (m_oauth) {
+        const auto token = m_oauth->token(limits);
+        if (!token)
+            return tl::unexpected(token.error());
+        server.token = *token;
+    }
+    SendResult sent
+        = smtpSend(server, m_security, envelope, composeAlertMail(alert, m_envelope), limits);
+    if (m_oauth && !sent && sent.error().kind == Core::ErrorKind::AuthRefused)
+        m_oauth->forgetToken();
+    return sent;
 }
 
 bool isMailAddress(const QString &text)

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/store/sqlite.h"
-#include "core/watch/alert.h"
+#include "core/watch/outboxfile.h"
 
 #include <QObject>
 #include <QTimer>
@@ -11,14 +10,6 @@
 
 namespace Watch
 {
-// The last state of an incident that was announced to the targets.
-struct Announcement {
-    QString cluster;
-    // The id in the incident store. record.id keeps the id that was first announced.
-    QString storeId;
-    Core::IncidentRecord record;
-};
-
 // The announcements and the undelivered alerts, in one SQLite file, so that an alert is queued
 // exactly when it is marked as announced. If a write fails, as on a full disk, the outbox continues
 // in memory and repeats the write. Main thread.
@@ -27,11 +18,13 @@ class Outbox : public QObject
     Q_OBJECT
 public:
     static constexpr int keptDays = 30; // how long the announcement of an ended incident is kept
+    static constexpr qsizetype queueLimit = 1000; // alerts per target
 
     Outbox(const QString &file, QStringList targets);
     // A damaged file is set aside. A file of a newer release is an error, and stays unchanged.
     Core::Expected<void> open();
-    bool isSaved() const { return m_unsaved.isEmpty(); }
+    bool isSaved() const { return m_storageProblem.isEmpty(); }
+    const Core::Message &storageProblem() const { return m_storageProblem; }
 
     // When the cluster was first watched; `now` at the first call.
     QDateTime watchedSince(const QString &cluster, const QDateTime &now);
@@ -43,30 +36,36 @@ public:
     // Alerts that `filter` rejects are no longer queued for the target.
     void setFilter(const QString &target, std::function<bool(const Alert &)> filter);
     void enqueue(const Alert &alert);
-    QList<Alert> queue(const QString &target) const { return m_queues.value(target); }
+    void enqueueFor(const QString &target, const QList<Alert> &alerts);
+    QList<Alert> queue(const QString &target) const { return m_content.queues.value(target); }
+    // Records that a target has accepted the alert. It is stored with the next change.
+    void markReached(const Alert &alert);
+    // The alerts that no target has accepted, oldest first, including those of removed targets.
+    QList<Alert> unreachedAlerts() const;
     void limitRecipients(const QString &target, const QString &alertId,
                          const QStringList &recipients);
     void remove(const QString &target, const QString &alertId);
+
+    // Small records that outlast a restart. Empty if never set.
+    std::optional<QJsonObject> state(const QString &name) const;
+    // Queues the alert, if any, in the same transaction.
+    void setState(const QString &name, const QJsonObject &state,
+                  const std::optional<Alert> &alert = {});
 
 signals:
     void queued();
     void notice(const Core::Message &text);
 
 private:
-    struct Write {
-        QString sql;
-        QVariantList values;
-    };
-    Core::Expected<void> load();
+    void append(const QString &target, const Alert &alert);
+    void enforceLimit(const QString &target, const QDateTime &now);
     void save();
 
-    Core::Sqlite m_database;
+    OutboxFile m_file;
     const QStringList m_targets;
     QHash<QString, std::function<bool(const Alert &)>> m_filters; // by target
-    QHash<QString, QDateTime> m_watchedSince;
-    QHash<QString, QList<Announcement>> m_announcements; // by cluster
-    QHash<QString, QList<Alert>> m_queues; // by target, oldest first
-    QList<Write> m_unsaved;
+    OutboxContent m_content;
+    Core::Message m_storageProblem;
     QTimer m_saveRetry; // active while writes fail
 };
 } // namespace Watch

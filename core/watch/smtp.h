@@ -15,7 +15,7 @@ struct Envelope {
 };
 
 // Succeeds only if the server accepts the mail for every recipient. The error quotes the server's
-// replies. Blocks; any thread.
+// replies. With a token, the login is XOAUTH2. Blocks; any thread.
 SendResult smtpSend(Server server, MailSecurity security, const Envelope &envelope,
                     const QByteArray &mail, const SendLimits &limits);
 } // namespace Watch

@@ -3,6 +3,7 @@
 #include "core/watch/smtp.h"
 
 #include "core/watch/curlrequest.h"
+#include "core/watch/serverreply.h"
 
 #include <QBuffer>
 #include <QHostInfo>
@@ -42,13 +43,7 @@ size_t readMail(char *into, size_t size, size_t count, void *buffer)
 class SmtpRefusals
 {
 public:
-    explicit SmtpRefusals(const Server &server)
-    {
-        const QByteArray password = server.password.toUtf8();
-        const QByteArray plainLogin = '\0' + server.user.toUtf8() + '\0' + password;
-        if (!password.isEmpty())
-            m_secrets = {plainLogin.toBase64(), password.toBase64(), password};
-    }
+    explicit SmtpRefusals(Server server) : m_server(std::move(server)) { }
 
     static int trace(CURL *, curl_infotype type, char *data, size_t size, void *self)
     {
@@ -75,24 +70,37 @@ private:
             m_ofMail.clear(); // a refused EHLO is followed by HELO
     }
 
-    void recordSmtpReply(QByteArray line)
+    void recordSmtpReply(const QByteArray &line)
     {
         constexpr qsizetype longestReply = 300;
         if (m_hasQuit || !(line.startsWith('4') || line.startsWith('5')))
             return;
-        for (const QByteArray &secret : std::as_const(m_secrets))
-            line.replace(secret, "***");
         QString &reply = m_recipient.isEmpty() ? m_ofMail : m_byRecipient[m_recipient];
-        reply = QString(reply + u' ' + QString::fromUtf8(line)).simplified().left(longestReply);
-        reply.removeIf([](QChar character) { return !character.isPrint(); });
+        reply
+            = QString(reply + u' ' + replyExcerpt(line, m_server)).simplified().left(longestReply);
     }
 
-    QByteArrayList m_secrets; // a server may quote the line that it refuses
+    const Server m_server;
     QString m_recipient; // the recipient of the last command
     bool m_hasQuit = false;
     QString m_ofMail;
     QMap<QString, QString> m_byRecipient;
 };
+
+SendError refusedMailError(ErrorKind kind, const QString &reply)
+{
+    SendError error(Error{.kind = ErrorKind::Refused,
+                          .what = Message::tr("the server replied: %1", {reply}),
+                          .detail = reply.left(3)});
+    if (kind != ErrorKind::AuthRefused)
+        return error;
+    // A 4xx reply does not blame the password, but fail2ban counts it as a failed login.
+    if (reply.startsWith(u'4'))
+        error.retryAfter = std::chrono::minutes(3);
+    else
+        error.kind = kind;
+    return error;
+}
 
 SendError refusedRecipientsError(const QMap<QString, QString> &replies, bool othersAccepted)
 {
@@ -115,15 +123,19 @@ SendError refusedRecipientsError(const QMap<QString, QString> &replies, bool oth
 SendResult smtpSend(Server server, MailSecurity security, const Envelope &envelope,
                     const QByteArray &mail, const SendLimits &limits)
 {
+    SmtpRefusals refusals(server);
     const QString helo = envelope.heloName.isEmpty() ? fullHostName() : envelope.heloName;
     server.url += u'/' + QString::fromLatin1(QUrl::toPercentEncoding(helo));
     QBuffer buffer;
     buffer.setData(mail);
     buffer.open(QIODevice::ReadOnly);
-    SmtpRefusals refusals(server);
     CurlRequest request(server, limits);
     request.set(CURLOPT_USE_SSL,
                 long(security == MailSecurity::None ? CURLUSESSL_NONE : CURLUSESSL_ALL));
+    if (!server.token.isEmpty()) {
+        request.setText(CURLOPT_XOAUTH2_BEARER, server.token);
+        request.set(CURLOPT_LOGIN_OPTIONS, "AUTH=XOAUTH2");
+    }
     request.setText(CURLOPT_MAIL_FROM, envelope.from);
     request.setList(CURLOPT_MAIL_RCPT, envelope.to);
     // One deleted mailbox must not keep the alert from the other recipients.
@@ -136,8 +148,7 @@ SendResult smtpSend(Server server, MailSecurity security, const Envelope &envelo
     request.set(CURLOPT_VERBOSE, 1L);
     SendResult result = request.perform();
     if (!result && !refusals.mailLevelRefusals().isEmpty())
-        return failure(ErrorKind::Refused,
-                       Message::tr("the server replied: %1", {refusals.mailLevelRefusals()}));
+        return tl::unexpected(refusedMailError(result.error().kind, refusals.mailLevelRefusals()));
     const qsizetype refused = refusals.refusalsByRecipient().size();
     if (result ? refused > 0 : refused == envelope.to.size())
         return tl::unexpected(

@@ -54,6 +54,13 @@ StatusFile::StatusFile(QString path)
 {
 }
 
+std::optional<QStringList> StatusFile::savedTargetNames() const
+{
+    if (!m_saved.contains(u"targets"))
+        return std::nullopt;
+    return m_saved.value(u"targets").toObject().keys();
+}
+
 void StatusFile::recordAttempt(const QString &target, const Message &error)
 {
     m_targets[target] = withAttempt(m_targets.value(target).toObject(), error);

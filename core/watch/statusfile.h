@@ -16,6 +16,7 @@ class StatusFile
 {
 public:
     explicit StatusFile(QString path); // keeps the deliveries of earlier runs
+    std::optional<QStringList> savedTargetNames() const; // empty if there is no file
 
     // `error` is empty for a success.
     void recordAttempt(const QString &target, const Core::Message &error);

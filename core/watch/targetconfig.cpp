@@ -48,6 +48,31 @@ Envelope readEnvelope(ConfigSection &section)
     return envelope;
 }
 
+std::optional<OAuthConfig> readOAuth(ConfigSection &section)
+{
+    const QStringList keys{u"oauthTokenUrl"_s, u"oauthClientId"_s, u"oauthClientSecretFile"_s,
+                           u"oauthScope"_s};
+    if (std::ranges::none_of(keys, [&section](const QString &key) { return section.has(key); }))
+        return std::nullopt;
+    const OAuthConfig oauth{
+        .tokenUrl = section.text(u"oauthTokenUrl"_s, {}),
+        .clientId = section.text(u"oauthClientId"_s, {}),
+        .clientSecret = section.secret(u"oauthClientSecretFile"_s),
+        .scope = section.text(u"oauthScope"_s, u"https://outlook.office365.com/.default"_s),
+        .caFile = section.path(u"caFile"_s)};
+    if (oauth.clientId.isEmpty())
+        section.fail(u"oauthClientId"_s, Message::tr("“%1” is missing or empty."));
+    if (oauth.clientSecret.isEmpty())
+        section.fail(u"oauthClientSecretFile"_s, Message::tr("“%1” is missing or empty."));
+    const QUrl url(oauth.tokenUrl, QUrl::StrictMode);
+    if (!url.isValid() || url.host().isEmpty() || url.scheme() != u"https")
+        section.reject(u"oauthTokenUrl"_s, Message::tr("An https URL is required."));
+    if (section.has(u"passwordFile"_s))
+        section.reject(u"passwordFile"_s,
+                       Message::tr("Cannot be combined with “%1”.", {u"oauthClientSecretFile"_s}));
+    return oauth;
+}
+
 TargetPtr readMailTarget(ConfigSection &section)
 {
     const auto security
@@ -59,11 +84,17 @@ TargetPtr readMailTarget(ConfigSection &section)
     if (url.host().isEmpty())
         section.reject(u"server"_s, Message::tr("A host name or an IP address is required."));
     url.setPort(section.integer(u"port"_s, defaultPorts.at(size_t(security)), 1, 65535));
-    Server server = readLogin(section);
+    const std::optional<OAuthConfig> oauth = readOAuth(section);
+    Server server = oauth
+        ? Server{.url = {}, .user = section.text(u"user"_s, {}), .caFile = oauth->caFile}
+        : readLogin(section);
     server.url = url.toString(QUrl::FullyEncoded);
-    if (security == MailSecurity::None && !server.user.isEmpty())
+    if (security == MailSecurity::None && (oauth || !server.user.isEmpty()))
         section.reject(u"security"_s, Message::tr("A mail login requires starttls or tls."));
-    return std::make_shared<MailTarget>(server, security, readEnvelope(section));
+    const Envelope envelope = readEnvelope(section);
+    if (oauth && server.user.isEmpty())
+        server.user = envelope.from;
+    return std::make_shared<MailTarget>(server, security, envelope, oauth);
 }
 
 TargetPtr readCommandTarget(ConfigSection &section)

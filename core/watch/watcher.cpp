@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/watcher.h"
 
-#include "core/base/lockfile.h"
 #include "core/base/paths.h"
 #include "core/base/wholefile.h"
 #include "core/watch/courier.h"
 #include "core/watch/heartbeat.h"
 #include "core/watch/metricsserver.h"
+#include "core/watch/newtargets.h"
 #include "core/watch/watchedcluster.h"
 
 #include <QFile>
@@ -22,7 +22,6 @@ using namespace std::chrono_literals;
 constexpr auto refreshInterval = 60s;
 constexpr auto metricsFileInterval = 15s;
 constexpr auto statusFileInterval = 5s;
-constexpr auto stuckAfter = 300s;
 
 constexpr Gauge generatedAt{"binome_watch_timestamp_seconds", "When these metrics were generated."};
 constexpr Gauge queueStored{"binome_watch_queue_stored",
@@ -42,11 +41,14 @@ QStringList namesOf(const QList<NamedTarget> &targets)
 } // namespace
 
 Watcher::Watcher(WatchConfig config)
-    : m_config(std::move(config)), m_lock(stateFolder() + QStringLiteral("/watch.lock")),
-      m_outbox(stateFolder() + QStringLiteral("/alerts.db"), namesOf(m_config.targets)),
-      m_status(stateFolder() + QStringLiteral("/watch-status.json"))
+    : m_config(std::move(config)), m_folder(stateFolder()), m_lock(m_folder),
+      m_outbox(m_folder + QStringLiteral("/alerts.db"), namesOf(m_config.targets)),
+      m_status(m_folder + QStringLiteral("/watch-status.json")),
+      m_selfCheck(m_outbox, m_config.targets)
 {
     connect(&m_statusTimer, &QTimer::timeout, this, &Watcher::writeStatusFile);
+    connect(&m_statusTimer, &QTimer::timeout, this, &Watcher::runSelfCheck);
+    connect(&m_selfCheck, &SelfCheck::notice, this, &Watcher::notice);
     connect(&m_outbox, &Outbox::notice, this, &Watcher::notice);
     connect(&m_refreshTimer, &QTimer::timeout, this, &Watcher::refreshTargets);
     connect(&m_metricsFileTimer, &QTimer::timeout, this, &Watcher::writeMetricsFile);
@@ -61,7 +63,7 @@ Watcher::~Watcher()
 Expected<void> Watcher::start()
 {
     const Expected<void> ready
-        = lock().and_then([this] { return m_outbox.open(); }).and_then([this] {
+        = m_lock.acquire().and_then([this] { return m_outbox.open(); }).and_then([this] {
               return serveMetrics();
           });
     if (!ready)
@@ -72,6 +74,8 @@ Expected<void> Watcher::start()
         connect(cluster.get(), &WatchedCluster::notice, this, &Watcher::notice);
         cluster->open();
     }
+    catchUpNewTargets(m_outbox, m_config.targets, openAlerts(), m_status.savedTargetNames());
+    runSelfCheck();
     m_statusTimer.start(statusFileInterval);
     if (!m_config.metrics.file.isEmpty()) {
         writeMetricsFile();
@@ -80,21 +84,6 @@ Expected<void> Watcher::start()
     emit notice(message(QT_TRANSLATE_N_NOOP("Core", "Watching %n cluster(s)."), {},
                         int(m_clusters.size())));
     return {};
-}
-
-Expected<void> Watcher::lock()
-{
-    m_lock.setStaleLockTime(0); // stale only when its process is gone
-    if (acquireLockFile(m_lock))
-        return {};
-    if (m_lock.error() == QLockFile::LockFailedError)
-        return failure(ErrorKind::Refused,
-                       Message::tr("Another watcher is using %1. Stop it, or set BINOME_DATA to "
-                                   "another folder.",
-                                   {stateFolder()}));
-    return failure(
-        ErrorKind::Storage,
-        Message::tr("Cannot write to %1. Check its permissions and free space.", {stateFolder()}));
 }
 
 Expected<void> Watcher::serveMetrics()
@@ -124,7 +113,9 @@ void Watcher::startDelivery()
     m_refreshTimer.start(refreshInterval);
     if (!m_config.heartbeat)
         return;
-    m_heartbeat = std::make_unique<Heartbeat>(*m_config.heartbeat, [this] { return canDeliver(); });
+    m_heartbeat = std::make_unique<Heartbeat>(*m_config.heartbeat, [this] {
+        return !m_selfCheck.hasStuckAlert(QDateTime::currentDateTimeUtc());
+    });
     connect(m_heartbeat.get(), &Heartbeat::notice, this, &Watcher::notice);
     connect(m_heartbeat.get(), &Heartbeat::attempted, this,
             [this](const Message &error) { m_status.recordHeartbeat(error); });
@@ -133,24 +124,32 @@ void Watcher::startDelivery()
 void Watcher::refreshTargets()
 {
     m_outbox.forgetOldAnnouncements(QDateTime::currentDateTimeUtc());
-    QList<Alert> open;
-    for (const auto &cluster : m_clusters)
-        open << cluster->openAlerts();
+    const QList<Alert> open = openAlerts();
     for (const auto &courier : m_couriers)
         courier->refresh(open);
 }
 
-// When every target is stuck, a missing heartbeat is the only way left to raise an alarm.
-bool Watcher::canDeliver() const
+QList<Alert> Watcher::openAlerts() const
 {
-    const QDateTime limit = QDateTime::currentDateTimeUtc().addSecs(-stuckAfter.count());
-    const auto isStuck = [&](const NamedTarget &target) {
-        const QList<Alert> queue = m_outbox.queue(target.name);
-        return std::ranges::any_of(queue, [&limit](const Alert &alert) {
-            return alert.recipients.isEmpty() && alert.at < limit;
-        });
-    };
-    return m_config.targets.isEmpty() || !std::ranges::all_of(m_config.targets, isStuck);
+    QList<Alert> open;
+    for (const auto &cluster : m_clusters)
+        open << cluster->openAlerts();
+    return open + m_selfCheck.openAlerts(QDateTime::currentDateTimeUtc());
+}
+
+void Watcher::runSelfCheck()
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    QMap<QString, Error> errors;
+    for (const auto &courier : m_couriers) {
+        if (const std::optional<SendError> &error = courier->lastError())
+            errors.insert(courier->name(), *error);
+    }
+    m_selfCheck.checkTargets(errors, now);
+    Message problem = m_outbox.isSaved() ? m_statusFileProblem : m_outbox.storageProblem();
+    if (const Expected<void> locked = m_lock.acquire(); !locked)
+        problem = locked.error().what;
+    m_selfCheck.checkStorage(m_folder, problem, now);
 }
 
 QByteArray Watcher::metricsText()
@@ -187,7 +186,8 @@ void Watcher::writeStatusFile()
     for (const auto &cluster : m_clusters)
         unreachable.insert(cluster->clusterName(), cluster->unreachableMachines());
     const Expected<void> written = m_status.save(queues, unreachable);
-    if (!std::exchange(m_statusFileFails, !written) && !written)
+    if (!written && m_statusFileProblem.isEmpty())
         emit notice(written.error().what);
+    m_statusFileProblem = written ? Message() : written.error().what;
 }
 } // namespace Watch

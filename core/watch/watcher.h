@@ -3,10 +3,10 @@
 #pragma once
 
 #include "core/watch/outbox.h"
+#include "core/watch/selfcheck.h"
+#include "core/watch/statelock.h"
 #include "core/watch/statusfile.h"
 #include "core/watch/watchconfig.h"
-
-#include <QLockFile>
 
 #include <vector>
 
@@ -26,25 +26,28 @@ public:
     ~Watcher() override;
 
     // Fails if another watcher uses the state folder, or the queue or the port cannot be opened.
+    // A full disk is no failure.
     Core::Expected<void> start();
 
 signals:
     void notice(const Core::Message &text); // a line for the log
 
 private:
-    Core::Expected<void> lock();
     Core::Expected<void> serveMetrics();
     void startDelivery();
     void refreshTargets();
-    bool canDeliver() const;
+    QList<Alert> openAlerts() const;
+    void runSelfCheck();
     QByteArray metricsText();
     void writeMetricsFile();
     void writeStatusFile();
 
     const WatchConfig m_config;
-    QLockFile m_lock;
+    const QString m_folder;
+    StateLock m_lock;
     Outbox m_outbox;
     StatusFile m_status;
+    SelfCheck m_selfCheck;
     std::vector<std::unique_ptr<Courier>> m_couriers;
     std::vector<std::unique_ptr<WatchedCluster>> m_clusters;
     std::unique_ptr<Heartbeat> m_heartbeat;
@@ -53,6 +56,6 @@ private:
     QTimer m_metricsFileTimer;
     QTimer m_statusTimer;
     bool m_metricsFileFails = false;
-    bool m_statusFileFails = false;
+    Core::Message m_statusFileProblem;
 };
 } // namespace Watch

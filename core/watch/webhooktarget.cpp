@@ -14,6 +14,8 @@ WebhookTarget::WebhookTarget(Server server, std::optional<BodyTemplate> body, QS
 SendResult WebhookTarget::send(const Alert &alert, const SendLimits &limits) const
 {
     const QJsonDocument body(m_body ? m_body->render(alert, m_topic) : toJson(alert));
-    return httpPostJson(m_server, body.toJson(QJsonDocument::Compact), limits);
+    Server server = m_server;
+    server.otherSecrets << m_topic;
+    return httpPostJson(server, body.toJson(QJsonDocument::Compact), limits);
 }
 } // namespace Watch

@@ -13,6 +13,7 @@ public:
     // Without a template, the body is toJson(Alert).
     WebhookTarget(Server server, std::optional<BodyTemplate> body, QString topic);
     SendResult send(const Alert &alert, const SendLimits &limits) const override;
+    QStringList destination() const override { return {m_server.url, m_topic}; }
 
 private:
     const Server m_server;

@@ -3,6 +3,8 @@
 #include "core/base/wholefile.h"
 #include "core/config/safefile.h"
 #include "core/watch/bodytemplate.h"
+#include "core/watch/oauthclient.h"
+#include "core/watch/serverreply.h"
 #include "core/watch/watchconfig.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
@@ -63,6 +65,26 @@ private slots:
                 const QString reason = logText(config.error().what);
                 QVERIFY2(!reason.isEmpty() && !reason.contains(u"hunter2"), text.constData());
             }
+        }
+    }
+
+    void survivesADamagedTokenReply()
+    {
+        const QByteArray sample
+            = "{\"token_type\":\"Bearer\",\"expires_in\":3599,\"access_token\":\"hunter2\"}";
+        QCOMPARE(parseAccessToken(sample).value().lifetime.count(), 3599);
+        const auto isPrintable = [](const QString &text) {
+            return std::ranges::all_of(text, [](QChar character) { return character.isPrint(); });
+        };
+        QRandomGenerator random(seed);
+        for (int round = 0; round < rounds; ++round) {
+            const QByteArray text = mutated(sample, random);
+            const Expected<AccessToken> token = parseAccessToken(text);
+            QVERIFY2(token ? isPrintable(token->value) && token->lifetime.count() >= 0
+                           : !logText(token.error().what).contains(u"hunter2"),
+                     text.constData());
+            const QString excerpt = replyExcerpt(text, {.url = {}, .token = u"hunter2"_s});
+            QVERIFY2(isPrintable(excerpt) && !excerpt.contains(u"hunter2"), text.constData());
         }
     }
 

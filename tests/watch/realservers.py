@@ -3,6 +3,7 @@
 """The distribution's Prometheus and Alertmanager, unpacked but not installed, and a mail server."""
 import email
 import email.policy
+import http.server
 import json
 import logging
 import os
@@ -13,9 +14,12 @@ import ssl
 import subprocess
 import sys
 import tempfile
+import threading
 import urllib.parse
 
 from watchrig import fetch, stop, wait_for
+
+MOUNT_NAMESPACE = ["unshare", "--mount"] + (["--map-root-user"] if os.getuid() else [])
 
 
 def skip(reason):
@@ -68,8 +72,7 @@ def start_daemon(cleanup, command, log):
 class Alertmanager:
     def __init__(self, cleanup, image, folder, webhook):
         # Debian's build reads its templates from /usr/share, so it gets a mount namespace.
-        unshare = ["unshare", "--mount"] + (["--map-root-user"] if os.getuid() else [])
-        if subprocess.run([*unshare, "true"], check=False).returncode != 0:
+        if subprocess.run([*MOUNT_NAMESPACE, "true"], check=False).returncode != 0:
             skip("mount namespaces are refused here")
         self.address = f"127.0.0.1:{free_port()}"
         config = folder / "alertmanager.yml"
@@ -77,7 +80,7 @@ class Alertmanager:
             "route": {"receiver": "hook", "group_by": ["..."], "group_wait": "0s", "group_interval": "1s"},
             "receivers": [{"name": "hook", "webhook_configs": [{"url": webhook}]}]}))
         start_daemon(cleanup, [
-            *unshare, "sh", "-c", 'mount --bind "$0/usr/share" /usr/share && exec "$@"', image,
+            *MOUNT_NAMESPACE, "sh", "-c", 'mount --bind "$0/usr/share" /usr/share && exec "$@"', image,
             image / "usr/bin/prometheus-alertmanager", f"--config.file={config}", "--cluster.listen-address=",
             f"--storage.path={folder}/alertmanager", f"--web.listen-address={self.address}"],
             folder / "alertmanager.log")
@@ -106,6 +109,34 @@ class Prometheus:
         return json.loads(reply)["data"]["result"]
 
 
+class TokenServer(http.server.ThreadingHTTPServer):
+    """An OAuth 2 token endpoint for the client "binome" and the scope of Microsoft 365."""
+    TOKEN = "eyJ0." * 130  # too long for the AUTH command itself, as real tokens are
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_POST(self):
+            form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
+            valid = form == {"grant_type": "client_credentials", "client_id": "binome", "client_secret": self.server.secret,
+                             "scope": "https://outlook.office365.com/.default"}
+            token = {"token_type": "Bearer", "expires_in": 3599, "access_token": self.server.TOKEN}
+            body = json.dumps(token if valid else {"error": "invalid_client", "received": form}).encode()
+            self.send_response(200 if valid else 401)
+            self.send_header("Content-Length", len(body))
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, *_):
+            pass
+
+    def __init__(self, cleanup, tls, secret):
+        super().__init__(("127.0.0.1", 0), self.Handler)
+        self.socket = tls.wrap_socket(self.socket, server_side=True)
+        self.secret = secret
+        self.url = f"https://127.0.0.1:{self.server_port}/token"
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+        cleanup.callback(self.shutdown)
+
+
 class MailServer:
     """Requires a login and TLS, with STARTTLS on one port and from the start on another."""
 
@@ -120,6 +151,7 @@ class MailServer:
         context.load_cert_chain(self.certificate, key)
         self.login = (user.encode(), password.encode())
         self.mails = []
+        self.tokens = TokenServer(cleanup, context, password)
         self.starttls_port = self.listen(cleanup, tls_context=context, require_starttls=True)
         self.tls_port = self.listen(cleanup, ssl_context=context, auth_require_tls=False)
         self.plain_port = self.listen(cleanup, auth_require_tls=False)
@@ -133,6 +165,10 @@ class MailServer:
 
     def authenticate(self, _server, _session, _envelope, _mechanism, data):
         return AuthResult(success=(data.login, data.password) == self.login, handled=False)
+
+    async def auth_XOAUTH2(self, server, _arguments):
+        expected = f"user=binome@example.org\1auth=Bearer {self.tokens.TOKEN}\1\1".encode()
+        return AuthResult(success=await server.challenge_auth("") == expected, handled=False)
 
     async def handle_DATA(self, _server, session, envelope):
         if not session.authenticated:

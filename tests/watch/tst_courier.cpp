@@ -36,6 +36,7 @@ public:
         m_received << toJson(alert).value(u"event").toString() + u':' + alert.incident;
         return {};
     }
+    QStringList destination() const override { return {}; }
     bool needsRefresh() const override { return true; }
     std::chrono::milliseconds notificationDelay() const override { return delay; }
     std::chrono::milliseconds delay{0};
@@ -95,6 +96,7 @@ private slots:
         }
         QCOMPARE(rig.outbox.queue(u"one"_s).size(), 2);
         QCOMPARE(rig.outbox.queue(u"two"_s).size(), 0);
+        QVERIFY(rig.outbox.unreachedAlerts().isEmpty());
     }
 
     void refusedAlertsAreRetriedInOrder()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/courier.h"
 #include "core/watch/mailtarget.h"
+#include "core/watch/serverreply.h"
 #include "core/watch/webhooktarget.h"
 #include "tests/testmain.h"
 #include "tests/watch/watchsample.h"
@@ -16,6 +17,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Watch;
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace
 {
@@ -85,6 +87,13 @@ private:
     QByteArrayList m_recipients;
     LineServer m_server{"220 ready\r\n", [this](const QByteArray &line) { return respond(line); }};
 };
+
+LineServer httpServerReplying(const QByteArray &status, const QByteArray &body)
+{
+    const QByteArray reply = "HTTP/1.1 " + status
+        + " X\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
+    return {{}, [reply](const QByteArray &line) { return line.isEmpty() ? reply : QByteArray(); }};
+}
 
 struct Delivery {
     Delivery(const NamedTarget &target, const QTemporaryDir &folder)
@@ -173,6 +182,84 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!delivery.log.isEmpty(), deliveryTimeoutMs);
         QVERIFY2(delivery.log.contains(u"504 need fully-qualified"), qPrintable(delivery.log));
         QCOMPARE(delivery.queuedAlertCount(), 1);
+    }
+
+    void aRefusedMailLoginPausesTheTarget()
+    {
+        const QTemporaryDir folder;
+        const LineServer server("220 ready\r\n", [](const QByteArray &line) -> QByteArray {
+            if (line.startsWith("EHLO"))
+                return "250-mail\r\n250 AUTH PLAIN\r\n";
+            if (line.startsWith("AUTH"))
+                return "334 \r\n";
+            return "535 disabled: " + line + "\r\n";
+        });
+        const auto mail = std::make_shared<MailTarget>(
+            Server{server.url(u"smtp"_s), u"ops"_s, u"hunter2"_s}, MailSecurity::None,
+            Envelope{u"a@example.org"_s, {u"b@example.org"_s}, u"monitor"_s});
+        Delivery delivery({u"mail"_s, mail}, folder);
+        delivery.queue(AlertEvent::Opened);
+        QTRY_VERIFY_WITH_TIMEOUT(!delivery.log.isEmpty(), deliveryTimeoutMs);
+        QVERIFY2(delivery.log.contains(u"535 disabled: ***."), qPrintable(delivery.log));
+        QVERIFY(delivery.courier.remainingPause() > 10min);
+    }
+
+    void anHttpErrorIsExplained_data()
+    {
+        QTest::addColumn<bool>("pauses");
+        QTest::newRow("401") << true;
+        QTest::newRow("403") << true;
+        QTest::newRow("404") << false;
+    }
+    void anHttpErrorIsExplained()
+    {
+        QFETCH(bool, pauses);
+        const QTemporaryDir folder;
+        const LineServer server = httpServerReplying(QTest::currentDataTag(), "no channel\nnight");
+        const auto webhook = std::make_shared<WebhookTarget>(
+            Server{.url = server.url(u"http"_s), .token = u"hunter2"_s}, std::nullopt, u"night"_s);
+        Delivery delivery({u"hook"_s, webhook}, folder);
+        delivery.queue(AlertEvent::Opened);
+        QTRY_VERIFY_WITH_TIMEOUT(!delivery.log.isEmpty(), deliveryTimeoutMs);
+        QVERIFY2(delivery.log.contains(u"(no channel ***)"), qPrintable(delivery.log));
+        QCOMPARE(delivery.courier.remainingPause() > 10min, pauses);
+    }
+
+    void aRefusedClientSecretPausesTheTarget()
+    {
+        const QTemporaryDir folder;
+        const LineServer server = httpServerReplying("400", "invalid_client hunter%262");
+        const auto mail = std::make_shared<MailTarget>(
+            Server(), MailSecurity::Tls, Envelope{u"a@example.org"_s, {u"b@example.org"_s}},
+            OAuthConfig{server.url(u"http"_s), u"id"_s, u"hunter&2"_s, u"mail"_s});
+        Delivery delivery({u"mail"_s, mail}, folder);
+        delivery.queue(AlertEvent::Opened);
+        QTRY_VERIFY_WITH_TIMEOUT(!delivery.log.isEmpty(), deliveryTimeoutMs);
+        QVERIFY2(delivery.log.contains(u"(invalid_client ***)"), qPrintable(delivery.log));
+        QVERIFY(delivery.courier.remainingPause() > 10min);
+    }
+
+    void thePauseGrowsUntilALoginSucceeds()
+    {
+        LoginBackoff backoff;
+        const SendResult refused = failure(ErrorKind::AuthRefused, {});
+        const SendResult timedOut = failure(ErrorKind::Timeout, {});
+        QList<qint64> minutes;
+        for (const SendResult &result :
+             {refused, timedOut, refused, refused, refused, SendResult(), refused})
+            minutes << backoff.pauseAfter(result).count();
+        QCOMPARE(minutes, (QList<qint64>{15, 0, 30, 60, 60, 0, 15}));
+    }
+
+    void aQuotedReplyHasNoSecretOrMarkup()
+    {
+        const Server server{u"https://example.org/hooks/T0K3N?sig=a%2Bb99"_s, u"ops"_s,
+                            u"hunter2"_s, u"0123456789abcdefghij"_s};
+        QCOMPARE(replyExcerpt("<style>p{}</style><p>Cannot POST /hooks/T0K3N</p>", server),
+                 u"Cannot POST ***"_s);
+        QCOMPARE(replyExcerpt("hooks T0K3N a+b99 b3BzOmh1bnRlcjI= 0123456789abcd...\x1b", server),
+                 u"hooks *** *** *** ***..."_s);
+        QCOMPARE(replyExcerpt(QByteArray(100'000, 'x'), server).size(), 300);
     }
 
     void retryAfterPausesNewAlertsToo()

@@ -16,7 +16,7 @@ import sys
 import tempfile
 import time
 
-from realservers import Alertmanager, MailServer, Prometheus, free_port, unpacked_packages
+from realservers import MOUNT_NAMESPACE, Alertmanager, MailServer, Prometheus, free_port, unpacked_packages
 from watchrig import Lab, Receiver, Watcher, fetch, stop, wait_for
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -42,6 +42,7 @@ class Scenario:
         (folder / "secret").write_text(SECRET + "\n")
         (folder / "hook-url").write_text(self.receiver.url(HOOK) + "\n")
         self.watcher = Watcher(cleanup, programs, folder, self.config())
+        self.on_full_disk = None
 
     def mail_target(self, **changes):
         target = {"type": "mail", "server": "127.0.0.1", "port": self.mail.starttls_port, "user": "binome",
@@ -87,8 +88,8 @@ class Scenario:
         return fetch(f"http://{self.metrics_address}/metrics")
 
     def alerts(self, path=HOOK):
-        """Returns the alerts, except the test message. A kill during a delivery may repeat one with the same id."""
-        return list({body["id"]: body for body in self.receiver.bodies(path) if body["event"] != "test"}.values())
+        """Returns the alerts about the cluster. A kill during a delivery may repeat one with the same id."""
+        return list({body["id"]: body for body in self.receiver.bodies(path) if body["cluster"]}.values())
 
     def open_incidents(self):
         last = {alert["incident"]: alert for alert in self.alerts()}
@@ -129,6 +130,36 @@ class Scenario:
         expect([line.split(": ")[1] for line in done.stdout.splitlines()], ["test sent"] + 3 * ["test failed"])
         expect(len(self.mail.mails), 2)
         self.mail.mails.clear()
+
+    def mail_logs_in_with_oauth(self):
+        oauth = {"user": None, "passwordFile": None, "oauthTokenUrl": self.mail.tokens.url, "oauthClientId": "binome",
+                 "oauthClientSecretFile": str(self.folder / "secret")}
+        cases = {"test sent": {}, "invalid_client": {"oauthClientId": "other"}, "535": {"user": "other@example.org"},
+                 "certificate": {"caFile": None}}
+        targets = [self.mail_target(name=str(i), **(oauth | change)) for i, change in enumerate(cases.values())]
+        other = Watcher(self.cleanup, self.programs, self.folder / "oauth",
+                        {"clusters": self.config()["clusters"], "targets": targets})
+        done = other.ctl("watch", other.config, "--test")
+        print(done.stdout + done.stderr)
+        for words, line in zip(cases, done.stdout.splitlines(), strict=True):
+            assert words in line and SECRET not in line, line
+        expect(len(self.mail.mails), 1)
+        self.mail.mails.clear()
+
+    def a_watcher_starts_on_a_full_disk(self):
+        """Its alerts are checked after the node failure, which saves the wait."""
+        watcher = Watcher(self.cleanup, self.programs, self.folder / "full", {
+            "clusters": self.config()["clusters"], "metrics": {},
+            "targets": [{"type": "webhook", "url": self.receiver.url("/full")}]})
+        watcher.start(*MOUNT_NAMESPACE, "sh", "-ec", """mkdir "$BINOME_DATA"; mount -t tmpfs -o size=4k full "$BINOME_DATA"
+            echo >"$BINOME_DATA/filler"; exec "$@" """, "sh")
+        wait_for(lambda: "node2: connected" in watcher.log.read_text(), "the watcher on a full disk")
+        self.on_full_disk = watcher
+
+    def the_full_disk_and_the_failure_are_announced(self):
+        wait_for(lambda: any(alert["subject"] == "node2" for alert in self.alerts("/full")), "the node's alert")
+        wait_for(lambda: any(body["type"] == "watcher-storage" for body in self.receiver.bodies("/full")), "the disk's alert")
+        stop(self.on_full_disk.process)
 
     def a_healthy_cluster_raises_nothing(self):
         self.receiver.refused.add(REFUSING)
@@ -180,8 +211,12 @@ class Scenario:
         ids = sorted(alert["id"] for alert in alerts)
         for path in (REFUSING, HANGING):
             wait_for(lambda: sorted(alert["id"] for alert in self.alerts(path)) == ids, f"the alerts for {path}")
-        wait_for(lambda: {mail["Subject"] for mail in self.mail.mails} == {alert["title"] for alert in alerts}, "mail")
-        expect(self.mail.mails[-1].get_content().splitlines(), alerts[-1]["message"].splitlines())
+
+        def mails():  # on a slow machine, the watcher has also reported the refusing target
+            return [mail for mail in self.mail.mails if "refusing" not in mail["Subject"]]
+
+        wait_for(lambda: {mail["Subject"] for mail in mails()} == {alert["title"] for alert in alerts}, "mail")
+        expect(mails()[-1].get_content().splitlines(), alerts[-1]["message"].splitlines())
         wait_for(lambda: not self.alertmanager.firing("BinomeIncident"), "Alertmanager to resolve the alerts")
 
     def a_failover_drill_from_a_console_is_silent(self):
@@ -215,8 +250,11 @@ def main():
         for step in (scenario.rules_pass_their_tests,
                      scenario.every_target_accepts_a_test,
                      scenario.mail_requires_verified_tls_and_the_right_password,
+                     scenario.mail_logs_in_with_oauth,
+                     scenario.a_watcher_starts_on_a_full_disk,
                      scenario.a_healthy_cluster_raises_nothing,
                      scenario.a_node_failure_is_announced,
+                     scenario.the_full_disk_and_the_failure_are_announced,
                      scenario.the_dashboard_queries_return_data,
                      scenario.a_kill_neither_loses_nor_repeats_an_alert,
                      scenario.the_watcher_stops_cleanly_and_logged_no_secret,

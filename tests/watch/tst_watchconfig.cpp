@@ -112,6 +112,13 @@ private slots:
         target("targets[0].topic", "'type': 'ntfy', 'url': 'http://a'");
         target("targets[0].command", "'type': 'command', 'command': ['logger']");
         target("targets[0].to", mail + "'to': ['Ops <b@example.org>']");
+        const QByteArray oauth = mail + "'to': ['b@example.org'], 'oauthClientId': 'a', ";
+        const QByteArray secret = "'oauthClientSecretFile': 'smtp-password', ";
+        const QByteArray https = "'oauthTokenUrl': 'https://a'";
+        target("targets[0].oauthClientSecretFile", oauth + https);
+        target("targets[0].oauthTokenUrl", oauth + secret + "'oauthTokenUrl': 'http://a'");
+        target("targets[0].passwordFile", oauth + secret + https + ", 'passwordFile': 'ssh-key'");
+        target("requires starttls", oauth + secret + https + ", 'security': 'none'");
         target("Did you mean “urlFile”", "'type': 'slack', 'urlfile': 'hunter2'");
         target("targets[0].security",
                mail + "'security': 'none', 'user': 'a', 'passwordFile': 'smtp-password'");

@@ -91,12 +91,12 @@ class Watcher:
         self.config.write_text(json.dumps(config))
         self.log = folder / "watch.log"
         self.environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": str(folder),
-                            "BINOME_DATA": f"{folder}/data"}
+                            "BINOME_DATA": f"{folder}/data", "DBUS_SYSTEM_BUS_ADDRESS": "disabled:"}
         self.process = None
 
-    def start(self):
+    def start(self, *wrapper):
         with self.log.open("a") as log:
-            self.process = subprocess.Popen([self.program, "watch", self.config], stderr=log, env=self.environment)
+            self.process = subprocess.Popen([*wrapper, self.program, "watch", self.config], stderr=log, env=self.environment)
         self.cleanup.callback(stop, self.process)
 
     def ctl(self, *words):
