@@ -63,7 +63,7 @@ Message redactedTargetValue(const QString &key, const QJsonValue &value)
 {
     static const QStringList publicKeys
         = u"type name server port security from to user minimumSeverity intervalSeconds "
-          "timeoutSeconds"_s.split(u' ');
+          "timeoutSeconds oauthClientId oauthScope"_s.split(u' ');
     const QVariant content = value.toVariant();
     if (key.endsWith(u"File"))
         return Message::tr("Stored in the file %1", {content.toString()});

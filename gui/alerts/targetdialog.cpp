@@ -64,7 +64,6 @@ void TargetDialog::addFields()
 {
     const QStringList mail{u"mail"_s};
     const QStringList web = u"ntfy slack teams gotify alertmanager webhook"_s.split(u' ');
-    const QStringList withLogin = u"mail alertmanager webhook"_s.split(u' ');
     addField(tr("Name"), {.key = u"name"_s, .optionalFor = mail + web + QStringList{u"command"_s}});
     addField(tr("Mail server"), {u"server"_s, Kind::Text, mail});
     m_security = addChoice(
@@ -78,12 +77,39 @@ void TargetDialog::addFields()
     addField(
         tr("Token"),
         {u"tokenFile"_s, Kind::Secret, {u"gotify"_s}, u"ntfy alertmanager webhook"_s.split(u' ')});
-    addField(tr("User"), {.key = u"user"_s, .optionalFor = withLogin});
-    addField(tr("Password"),
-             {.key = u"passwordFile"_s, .kind = Kind::Secret, .optionalFor = withLogin});
+    addLoginFields();
     m_severity = addChoice(
         tr("Receives"), u"minimumSeverity"_s,
         {{u"warning"_s, tr("Warning and critical")}, {u"critical"_s, tr("Critical only")}});
+}
+
+void TargetDialog::addLoginFields()
+{
+    const QStringList mail{u"mail"_s};
+    const QStringList withLogin = u"mail alertmanager webhook"_s.split(u' ');
+    m_login = addChoice(
+        tr("Authentication"), u"login"_s,
+        {{u"password"_s, tr("Password or none")}, {u"oauth"_s, u"OAuth 2 (Microsoft 365)"_s}});
+    if (m_edited.settings.contains(u"oauthTokenUrl"))
+        m_login->setCurrentIndex(m_login->findData(u"oauth"_s));
+    connect(m_login, &QComboBox::currentIndexChanged, this, &TargetDialog::updateFields);
+    addField(tr("User"), {.key = u"user"_s, .optionalFor = withLogin});
+    addField(tr("Password"),
+             {.key = u"passwordFile"_s,
+              .kind = Kind::Secret,
+              .optionalFor = withLogin,
+              .login = Login::Password});
+    addField(tr("Token URL"),
+             {.key = u"oauthTokenUrl"_s, .requiredFor = mail, .login = Login::OAuth});
+    addField(tr("Client ID"),
+             {.key = u"oauthClientId"_s, .requiredFor = mail, .login = Login::OAuth});
+    addField(tr("Client secret"),
+             {.key = u"oauthClientSecretFile"_s,
+              .kind = Kind::Secret,
+              .requiredFor = mail,
+              .login = Login::OAuth});
+    addField(tr("OAuth scope"),
+             {.key = u"oauthScope"_s, .optionalFor = mail, .login = Login::OAuth});
 }
 
 void TargetDialog::addField(const QString &label, Field field)
@@ -120,6 +146,12 @@ QString TargetDialog::type() const
     return m_type->currentData().toString();
 }
 
+TargetDialog::Login TargetDialog::login() const
+{
+    const bool isOAuth = type() == u"mail" && m_login->currentData().toString() == u"oauth";
+    return isOAuth ? Login::OAuth : Login::Password;
+}
+
 QString TargetDialog::unusedName() const
 {
     QString name = type();
@@ -151,6 +183,8 @@ bool TargetDialog::hasStoredSecret(const Field &field) const
 
 bool TargetDialog::applies(const Field &field) const
 {
+    if (field.login != Login::Any && field.login != login())
+        return false;
     return field.requiredFor.contains(type()) || field.optionalFor.contains(type());
 }
 
@@ -158,7 +192,7 @@ void TargetDialog::updateFields()
 {
     bool isComplete = true;
     for (const Field &field : std::as_const(m_fields)) {
-        const bool isRequired = field.requiredFor.contains(type());
+        const bool isRequired = applies(field) && field.requiredFor.contains(type());
         m_form->setRowVisible(field.edit, applies(field));
         if (hasStoredSecret(field)) {
             field.edit->setPlaceholderText(tr("Unchanged"));
@@ -169,6 +203,7 @@ void TargetDialog::updateFields()
         isComplete = isComplete && (!isRequired || !field.edit->text().trimmed().isEmpty());
     }
     m_form->setRowVisible(m_security, type() == u"mail");
+    m_form->setRowVisible(m_login, type() == u"mail");
     m_form->setRowVisible(m_severity, type() != u"heartbeat");
     const QString name = target().name();
     const bool isTaken = m_takenNames.contains(name);
@@ -183,6 +218,8 @@ Core::AlertTarget TargetDialog::target() const
     QJsonObject &settings = target.settings;
     for (const Field &field : m_fields) {
         QString text = field.edit->text().trimmed();
+        if (field.login != Login::Any && field.login != login())
+            settings.remove(field.key);
         if (!applies(field) || (field.kind == Kind::Secret && text.isEmpty()))
             continue;
         if (text.isEmpty())

@@ -31,21 +31,25 @@ public:
 
 private:
     enum class Kind { Text, List, Number, Secret };
+    enum class Login { Any, Password, OAuth };
     struct Field {
         QString key;
         Kind kind = Kind::Text;
         QStringList requiredFor; // the target types that require this field
         QStringList optionalFor;
+        Login login = Login::Any; // the login method that uses this field
         QLineEdit *edit = nullptr;
     };
 
     void addFields();
+    void addLoginFields();
     void addField(const QString &label, Field field);
     QComboBox *addChoice(const QString &label, const QString &key,
                          const QList<std::pair<QString, QString>> &choices);
     bool hasStoredSecret(const Field &field) const;
     bool applies(const Field &field) const;
     QString type() const;
+    Login login() const;
     QString unusedName() const; // the default for an empty name field
     void updateFields();
 
@@ -54,6 +58,7 @@ private:
     QFormLayout *m_form;
     QComboBox *m_type;
     QComboBox *m_security = nullptr;
+    QComboBox *m_login = nullptr;
     QComboBox *m_severity = nullptr;
     QLabel *m_error;
     QPushButton *m_save;

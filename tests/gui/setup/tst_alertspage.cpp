@@ -9,6 +9,7 @@
 #include "tests/gui/watchersample.h"
 #include "tests/testmain.h"
 
+#include <QComboBox>
 #include <QJsonDocument>
 #include <QLineEdit>
 #include <QSignalSpy>
@@ -91,6 +92,29 @@ private slots:
                          .value()
                          .configuration,
                      watcher.configuration);
+    }
+
+    void oauthAndAPasswordReplaceEachOther()
+    {
+        Core::AlertTarget mail{
+            .settings
+            = {{u"type"_s, u"mail"_s}, {u"user"_s, u"ops"_s}, {u"passwordFile"_s, u"old"_s}}};
+        const TargetDialog first(mail, nullptr);
+        first.findChild<QComboBox *>(u"login"_s)->setCurrentIndex(1);
+        for (const QString &key :
+             {u"oauthTokenUrl"_s, u"oauthClientId"_s, u"oauthClientSecretFile"_s})
+            first.findChild<QLineEdit *>(key)->setText(u"value"_s);
+        const Core::WatcherFiles files
+            = Core::filesAfterTargetChange({.after = first.target()}, {}).value();
+        QCOMPARE(files.others.values(), QByteArrayList{"value\n"});
+        mail = Core::alertTargetsOf({.configuration = files.configuration}).first();
+        QCOMPARE(mail.settings.keys().join(u' '),
+                 u"oauthClientId oauthClientSecretFile oauthTokenUrl type user"_s);
+
+        const TargetDialog second(mail, nullptr);
+        QCOMPARE(second.target().settings, mail.settings);
+        second.findChild<QComboBox *>(u"login"_s)->setCurrentIndex(0);
+        QCOMPARE(second.target().settings.keys().join(u' '), u"type user"_s);
     }
 
     void aSecretGoesToAFileThatIsDeletedWithItsTarget()
