@@ -156,6 +156,18 @@ void fillRunState(GuestView &guest, const Machine &machine)
                                            : GuestState::Running;
 }
 
+// With fencing, Pacemaker lists a node as cleanly offline only once it runs nothing.
+bool isProvenIdleByPacemaker(const Machine &machine, const ClusterSnapshot &snapshot)
+{
+    const PacemakerStatus *status
+        = freshFact(snapshot, peerOf(snapshot, machine.name), &Machine::pacemaker);
+    const PacemakerNode *node
+        = status ? firstWith(status->nodes, &PacemakerNode::name, machine.name) : nullptr;
+    return node && status->quorate.value_or(false) && status->options.fencing.value_or(false)
+        && !status->options.maintenance.value_or(false) && !node->online && !node->unclean
+        && !node->pending && !isMachineReachable(machine);
+}
+
 void fillHostsAndState(GuestView &guest, const ClusterSnapshot &snapshot)
 {
     bool allNodesReported = true;
@@ -166,8 +178,9 @@ void fillHostsAndState(GuestView &guest, const ClusterSnapshot &snapshot)
         const std::optional<bool> runs = freshFact(machine, machine.pacemaker) && !off
             ? runsAccordingToPacemaker(machine, guest.id, snapshot)
             : runsOn(machine, guest.id, off, snapshot);
-        allNodesReported
-            = allNodesReported && (runs.has_value() || belongsToSurvivor(guest, machine, snapshot));
+        allNodesReported = allNodesReported
+            && (runs.has_value() || belongsToSurvivor(guest, machine, snapshot)
+                || isProvenIdleByPacemaker(machine, snapshot));
         if (off && machine.running.value.value_or(RunningGuests()).ids.contains(guest.id)) {
             guest.downWithNode = machine.name;
             guest.offByCommand = commandedState(machine, snapshot) == CommandedState::Off;

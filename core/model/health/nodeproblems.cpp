@@ -160,7 +160,10 @@ bool NodeAssessment::cannotFence() const
 {
     const Consequence fencing
         = kindOf(m_snapshot).fencing(m_node.name, false, m_peer.name, m_snapshot);
-    return fencing.state == VerdictState::Warning || m_node.bmc.value(Observer(m_peer.name)).error
+    // fenced retries silently, whereas Pacemaker reports each attempt that fails.
+    const bool isBmcSilent
+        = kindOf(m_snapshot).hasFenceDomain() && m_node.bmc.value(Observer(m_peer.name)).error;
+    return fencing.state == VerdictState::Warning || isBmcSilent
         || hasTimeElapsed(m_node.contact.since.value_or(QDateTime()),
                           totemTokenTimeout() + longestFencing);
 }
