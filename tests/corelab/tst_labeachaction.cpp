@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/guest/guestverbs.h"
-#include "core/stack/pve3/bothnodesplan.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/nodeplan.h"
 #include "core/stack/pve3/powerplan.h"
@@ -56,17 +55,14 @@ public:
 };
 } // namespace
 
-// Tests each action that stops or starts something: cancelled before it begins, with the link lost
-// beforehand, and with the link lost while it runs. The outcome is checked against the lab's state.
+// Tests one action of each family: cancelled before it begins, with the link lost beforehand, and
+// with the link lost while it runs. The outcome is checked against the lab's state. tests/faults
+// covers every verb.
 class TstLabEachAction : public QObject
 {
     Q_OBJECT
 private slots:
-    void guestActionsHandleFaults();
-    void serviceActionsHandleFaults();
-    void freezeAndRecoverHandleFaults();
-    void nodeActionsHandleFaults();
-    void clusterActionsHandleFaults();
+    void sshActionsHandleFaults();
     void bmcActionsHandleFaults();
 
 private:
@@ -175,65 +171,14 @@ void TstLabEachAction::runAllCases(const QList<ActionCase> &actionCases)
     }
 }
 
-void TstLabEachAction::guestActionsHandleFaults()
+void TstLabEachAction::sshActionsHandleFaults()
 {
-    const QString there = u"103 +(booting|running) node2"_s;
-    const QString stopped = u"103 +stopped"_s;
-    runAllCases({{planGuest, VerbKind::ShutdownGuest, 103, there, stopped},
-                 {planGuest, VerbKind::StartGuest, 103, stopped, there},
-                 {planGuest, VerbKind::ResetGuest, 103, there, there},
-                 {planGuest, VerbKind::StopGuest, 103, there, stopped}});
-}
-
-void TstLabEachAction::serviceActionsHandleFaults()
-{
-    const QString there = u"102 +(booting|running) node2"_s;
-    const QString stopped = u"102 +stopped"_s;
-    runAllCases({{planService, VerbKind::RestartService, 102, there, there},
-                 {planService, VerbKind::DisableService, 102, there, stopped},
-                 {planService, VerbKind::EnableService, 102, stopped, there}});
-}
-
-// Freezing only changes a flag in rgmanager, so either node can run and verify it.
-void TstLabEachAction::freezeAndRecoverHandleFaults()
-{
-    OpenLab lab;
-    QVERIFY2(lab.up(), lab.lastOutput().constData());
-    QVERIFY(lab.settled());
-    const QString free = u"pvevm:102 started node2\n"_s;
-    const QString frozen = u"pvevm:102 started node2 frozen\n"_s;
-    for (const ActionCase &actionCase :
-         QList<ActionCase>{{planService, VerbKind::FreezeService, 102, free, frozen},
-                           {planService, VerbKind::ThawService, 102, frozen, free}}) {
-        if (!runWithEachFault(lab, actionCase, {cancelledAtOnce, linkLostWhileRunning}))
-            return;
-    }
-    QVERIFY2(lab.lab({u"do"_s, u"service-stop-fails"_s, u"102"_s}), lab.lastOutput().constData());
-    const Outcome stuck = lab.done(plannerOf({planService, VerbKind::DisableService, 102, {}, {}}));
-    QVERIFY2(stuck.kind == OutcomeKind::Failed, describeLabOutcome(stuck).constData());
-    DONE(lab.done(plannerOf({planGuest, VerbKind::StopGuest, 102, {}, {}}))); // still running
-    runWithEachFault(
-        lab,
-        {planService, VerbKind::RecoverService, 102, u"pvevm:102 failed"_s, u"pvevm:102 start"_s},
-        {cancelledAtOnce, linkLostBefore, linkLostWhileRunning});
-}
-
-void TstLabEachAction::nodeActionsHandleFaults()
-{
-    const QString member = u"node2 +up +quorate"_s;
-    const QString alone = u"node2 +up +inquorate"_s;
-    runAllCases({{planNode, VerbKind::LeaveCluster, 0, member, alone},
-                 {planNode, VerbKind::JoinCluster, 0, alone, member},
-                 {planNode, VerbKind::RebootNode, 0, member, member},
-                 {planNode, VerbKind::ShutDownNode, 0, member, u"node2 +off"_s}});
-}
-
-void TstLabEachAction::clusterActionsHandleFaults()
-{
-    const QString up = u"node2 +up +quorate"_s;
-    const QString off = u"node2 +off"_s;
-    runAllCases({{planBothNodes, VerbKind::StopBoth, 0, up, off},
-                 {planBothNodes, VerbKind::ColdStart, 0, off, up, u"ipmi:node2"_s}});
+    runAllCases({{planGuest, VerbKind::ShutdownGuest, 103, u"103 +(booting|running) node2"_s,
+                  u"103 +stopped"_s},
+                 {planService, VerbKind::DisableService, 102, u"102 +(booting|running) node2"_s,
+                  u"102 +stopped"_s},
+                 {planNode, VerbKind::LeaveCluster, 0, u"node2 +up +quorate"_s,
+                  u"node2 +up +inquorate"_s}});
 }
 
 // The link to the BMC is lost as the command is sent. The node's state shows whether it arrived,
@@ -280,17 +225,9 @@ void TstLabEachAction::bmcActionsHandleFaults()
     const QString alone = u"node2 +up +inquorate"_s;
     const QString off = u"node2 +off"_s;
     const ActionCase leave{planNode, VerbKind::LeaveCluster, 0, member, alone};
-    for (const ActionCase &actionCase :
-         QList<ActionCase>{{planPower, VerbKind::PowerOff, 0, alone, off, bmc},
-                           {planPower, VerbKind::PowerOn, 0, off, member, bmc},
-                           {planPower, VerbKind::PowerCycle, 0, alone, member, bmc},
-                           {planPower, VerbKind::PowerReset, 0, alone, member, bmc}}) {
-        if (actionCase.before == alone)
-            DONE(lab.done(plannerOf(leave)));
-        if (!runWithEachFault(lab, actionCase,
-                              {cancelledAtOnce, linkLostUndetected, bmcLostWhileRunning}))
-            return;
-    }
+    DONE(lab.done(plannerOf(leave)));
+    runWithEachFault(lab, {planPower, VerbKind::PowerOff, 0, alone, off, bmc},
+                     {cancelledAtOnce, linkLostUndetected, bmcLostWhileRunning});
 }
 
 BINOME_TEST(TstLabEachAction)

@@ -83,8 +83,8 @@ class TstLabRepairFaults : public QObject
 {
     Q_OBJECT
 private slots:
-    void survivesALinkCutAtEachStep_data();
-    void survivesALinkCutAtEachStep();
+    void survivesALinkCut_data();
+    void survivesALinkCut();
     void aSecondSplitDuringTheRepairEndsIt();
     void anUnreachableSideIsNeverOverwritten();
     void sidesThatDisagreeAreNotRepaired();
@@ -117,20 +117,16 @@ private:
     std::unique_ptr<SplitLab> m_cut; // shared by the rows that cut the link
 };
 
-void TstLabRepairFaults::survivesALinkCutAtEachStep_data()
+void TstLabRepairFaults::survivesALinkCut_data()
 {
     QTest::addColumn<EffectKind>("kind");
     QTest::addColumn<bool>("ends"); // if false, the repair stops and is rerun when the link is back
-    QTest::newRow("test the link") << EffectKind::Check << false;
-    QTest::newRow("record the repair") << EffectKind::Record << true;
-    QTest::newRow("secondary") << EffectKind::Demote << true;
-    QTest::newRow("outdate") << EffectKind::Outdate << true;
-    QTest::newRow("connect the kept side") << EffectKind::Connect << true;
+    // tests/histories cuts the link at every step.
     QTest::newRow("discard") << EffectKind::Discard << true;
     QTest::newRow("primary") << EffectKind::Promote << false;
 }
 
-void TstLabRepairFaults::survivesALinkCutAtEachStep()
+void TstLabRepairFaults::survivesALinkCut()
 {
     QFETCH(EffectKind, kind);
     QFETCH(bool, ends);

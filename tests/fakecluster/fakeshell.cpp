@@ -377,11 +377,13 @@ void FakeShell::guest(const NodeName &on, const Command &command)
     }
 }
 
-FakeRun runPlan(const ActionPlan &plan, FakeShell &shell)
+FakeRun runPlan(const ActionPlan &plan, FakeShell &shell, int cancelAt)
 {
-    const Outcome outcome = ShellEnvironment(shell).runSteps(plan);
+    ShellEnvironment environment(shell);
+    environment.cancelAt = cancelAt;
+    const Outcome outcome = environment.runSteps(plan);
     if (outcome.kind == OutcomeKind::Done)
         return {int(plan.steps.size()), {}};
-    return {outcome.step, outcome.error.value()};
+    return {outcome.step, outcome.error.value_or(Error{ErrorKind::Cancelled})};
 }
 } // namespace Testing

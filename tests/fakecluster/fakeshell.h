@@ -81,5 +81,6 @@ struct FakeRun {
     std::optional<Core::Error> error;
     bool done() const { return !error; }
 };
-FakeRun runPlan(const Core::ActionPlan &plan, FakeShell &shell);
+// The user cancels before the step `cancelAt`.
+FakeRun runPlan(const Core::ActionPlan &plan, FakeShell &shell, int cancelAt = -1);
 } // namespace Testing

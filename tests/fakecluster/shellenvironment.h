@@ -17,7 +17,12 @@ public:
     {
         return std::make_unique<Core::ForwardingShell>(m_shell);
     }
-    Core::Expected<void> confirmLease(int, const Core::StepInfo &) override { return {}; }
+    Core::Expected<void> confirmLease(int index, const Core::StepInfo &) override
+    {
+        if (index >= 0 && index == cancelAt)
+            cancellation.cancel();
+        return {};
+    }
     Core::Expected<void> stepBegan(int, const Core::StepInfo &) override { return {}; }
     void note(const Core::Finding &finding) override { notes << finding; }
 
@@ -28,6 +33,7 @@ public:
 
     QList<Core::Finding> notes;
     Core::Cancellation cancellation;
+    int cancelAt = -1; // the user cancels before this step
 
 private:
     Core::Shell &m_shell;

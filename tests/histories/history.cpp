@@ -65,6 +65,8 @@ Outcome History::act(const ActionPlan &plan, const Choice &choice)
     m_oracle.actionBegins(choice);
     Outcome outcome = console.runPlan(plan);
     logOutcome(plan, outcome);
+    for (const Finding &note : std::as_const(console.notes))
+        log(u"  "_s + logText(note.text));
     m_done[choice.kind] += outcome.kind == OutcomeKind::Done;
     m_oracle.actionEnded(outcome.kind == OutcomeKind::Done);
     return outcome;
@@ -74,7 +76,8 @@ void History::logOutcome(const ActionPlan &plan, const Outcome &outcome)
 {
     if (outcome.kind == OutcomeKind::Done)
         return log(u"  Done"_s);
-    const QString step = logText(plan.steps.at(size_t(outcome.step)).info.title);
+    const QString step = outcome.step < 0 ? u"the end state"_s
+                                          : logText(plan.steps.at(size_t(outcome.step)).info.title);
     log(u"  stopped at “%1”: %2"_s.arg(
         step, outcome.error ? logText(outcome.error->what) : u"the console was killed"_s));
 }

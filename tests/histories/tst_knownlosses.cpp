@@ -34,6 +34,8 @@ private slots:
     void aWholeDiskCopyIsTrackedWithOtherCopies();
     void finishingARepairStartsNoGuestWithAPendingCopy();
     void aSavedCopyIsStillReportedAfterItsDiskIsResized();
+    void aGuestStartedByHandIsNotStartedAgain();
+    void aFailedRepairNamesItsSafeState();
 
 private:
     static void play(History &history, const QStringList &events)
@@ -222,6 +224,35 @@ void TstKnownLosses::aSavedCopyIsStillReportedAfterItsDiskIsResized()
     VERIFY_NO_FAULT(history);
     const QString advice = logText(Core::savedVersions(*history.snapshot()).constFirst().objection);
     QVERIFY2(advice.endsWith(u"r1-node2-drbd1vg-vm-101-disk-1.raw"), qPrintable(advice));
+}
+
+void TstKnownLosses::aGuestStartedByHandIsNotStartedAgain()
+{
+    History history;
+    split(history);
+    QCOMPARE(repair(history, {u"r1"_s}).kind, OutcomeKind::Done);
+    history.beforeStep = [&history](int, const Core::StepInfo &step) {
+        if (step.effect.kind == Core::EffectKind::StartGuest)
+            history.applyHistoryEvent(u"service-enable 101 node%1"_s.arg(
+                Lab::World::peerOf(nodeNumber(step.effect.node))));
+        history.pass(10);
+    };
+    restoreRecommended(history);
+    QVERIFY2(history.logAsText().contains(u"is already running on"),
+             qPrintable(history.logAsText()));
+}
+
+void TstKnownLosses::aFailedRepairNamesItsSafeState()
+{
+    History history;
+    split(history);
+    history.disturbance = [](const Core::Command &command) {
+        return command.arguments.contains(u"secondary"_s) ? CommandFault::Fails
+                                                          : CommandFault::None;
+    };
+    QCOMPARE(repair(history, {u"r1"_s}).kind, OutcomeKind::Failed);
+    QVERIFY2(history.logAsText().contains(u"safe state", Qt::CaseInsensitive),
+             qPrintable(history.logAsText()));
 }
 
 BINOME_TEST(TstKnownLosses)

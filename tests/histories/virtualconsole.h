@@ -32,6 +32,7 @@ public:
     }
 
     Core::Outcome runPlan(const Core::ActionPlan &plan);
+    using ShellEnvironment::notes;
 
     std::function<void(int index, const Core::StepInfo &)> beforeStep; // optional
     std::function<CommandFault(const Core::Command &)> beforeCommand;

@@ -91,8 +91,8 @@ void TstSplitBrainStops::aLostLinkAtAnyStepIsSafe()
     RepairShell shell(bothWrote());
     ActionPlan cut = plan;
     cut.steps[size_t(at)].execute
-        = [execute = plan.steps[size_t(at)].execute, node = node(victim)](Shell &to) {
-              static_cast<FakeShell &>(to).cut << node;
+        = [&shell, execute = plan.steps[size_t(at)].execute, node = node(victim)](Shell &to) {
+              shell.cut << node;
               return execute(to);
           };
     const FakeRun run = runPlan(cut, shell);
@@ -132,8 +132,8 @@ void TstSplitBrainStops::changedRolesAbortTheRepair()
     ActionPlan changed = plan;
     const auto at = size_t(stepsBefore(plan));
     changed.steps[at].execute
-        = [execute = plan.steps[at].execute, change = changes[what]](Shell &to) {
-              change(static_cast<FakeShell &>(to));
+        = [&shell, execute = plan.steps[at].execute, change = changes[what]](Shell &to) {
+              change(shell);
               return execute(to);
           };
     const FakeRun run = runPlan(changed, shell);
@@ -240,21 +240,17 @@ void TstSplitBrainStops::aTruncatedCopyAbortsTheRepair()
 // Two disconnected Primaries would cause another split brain.
 void TstSplitBrainStops::noSecondPrimaryWithoutTheLink()
 {
+    RepairShell shell(split());
     ActionPlan plan = planRepair(discarding(2), split());
     for (Step &step : plan.steps) {
         if (step.info.preview != QStringLiteral("drbdadm primary r1"))
             continue;
-        step.execute = [execute = step.execute](Shell &to) {
+        step.execute = [&shell, execute = step.execute](Shell &to) {
             for (const int id : {1, 2})
-                static_cast<FakeShell &>(to)
-                    .side(node(id), QStringLiteral("r1"))
-                    .peers.first()
-                    .connection
-                    = waits;
+                shell.side(node(id), QStringLiteral("r1")).peers.first().connection = waits;
             return execute(to);
         };
     }
-    RepairShell shell(split());
     const FakeRun run = runPlan(plan, shell);
     QVERIFY(!run.done());
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# drbdadm primary r1")));
