@@ -15,6 +15,8 @@ using namespace Core;
 
 // Long enough that repeated refused logins do not trigger fail2ban's defaults.
 constexpr std::chrono::minutes recoveryInterval{5};
+// By default, pam_faillock locks an account after three wrong passwords in 15 minutes.
+constexpr int recoveriesPerPasswordAttempt = 4;
 constexpr std::chrono::seconds heldAlertsInterval{3};
 constexpr Gauge incidentsStored{"binome_incidents_stored",
                                 "Whether the watcher can write the incident file of the cluster."};
@@ -169,8 +171,10 @@ void WatchedCluster::reconnectAndEndLostIncidents()
 {
     ClusterMonitor &monitor = m_session.monitor();
     const SnapshotPtr snapshot = monitor.view().snapshot;
+    const bool mayRetry
+        = ++m_recoveries % recoveriesPerPasswordAttempt == 0 || m_config.password.isEmpty();
     for (const Machine &machine : snapshot->machines) {
-        if (machine.contact.state == ContactState::Refused)
+        if (mayRetry && machine.contact.state == ContactState::Refused)
             m_session.reconnect(machine.name);
     }
     monitor.refreshAges();

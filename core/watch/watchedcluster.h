@@ -47,5 +47,6 @@ private:
     Core::Message m_reportedStorageProblem;
     QTimer m_heldAlertsPoll; // runs while an incident is held back
     QTimer m_recovery;
+    int m_recoveries = 0;
 };
 } // namespace Watch
