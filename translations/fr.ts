@@ -13635,10 +13635,12 @@
     </message>
     <message>
         <source>Finish the repair, unless another administrator is running it.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Terminez la réparation, sauf si un autre administrateur s’en charge.</translation>
     </message>
     <message>
         <source>Restart the repair or finish it with the same options, unless another administrator is running it.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Relancez la réparation ou terminez-la avec les mêmes options, sauf si un autre administrateur s’en charge.</translation>
     </message>
     <message>
@@ -14954,6 +14956,7 @@
     </message>
     <message>
         <source>it is suspended while no target accepts alerts</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>il est suspendu tant qu’aucune destination n’accepte les alertes</translation>
     </message>
     <message>
@@ -15054,6 +15057,7 @@
     </message>
     <message>
         <source>a console is running an action; alerts that it may cause are held back</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>une console exécute une action&#xa0;; les alertes qu’elle peut provoquer sont retenues</translation>
     </message>
     <message>
@@ -20999,6 +21003,266 @@
         <source>Will restart, with an outage: %1</source>
         <translation>Redémarrage prévu, avec coupure&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Fault during the drill: %1</source>
+        <translation>Panne pendant le test : %1</translation>
+    </message>
+    <message>
+        <source>The record of this job could not be updated on the nodes: %1</source>
+        <translation>Impossible de mettre à jour le suivi de cette opération sur les nœuds : %1</translation>
+    </message>
+    <message>
+        <source>%1: %3 may be partly upgraded. %2</source>
+        <translation>%1 : %3 n’est peut-être que partiellement mis à jour. %2</translation>
+    </message>
+    <message>
+        <source>An action is running on a cluster</source>
+        <translation>Une action est en cours sur un cluster</translation>
+    </message>
+    <message>
+        <source>No job is running or unfinished.</source>
+        <translation>Aucune opération en cours ni inachevée.</translation>
+    </message>
+    <message>
+        <source>No node has reported its jobs</source>
+        <translation>Aucun nœud n’a indiqué ses opérations</translation>
+    </message>
+    <message>
+        <source>The stage has nothing left to do. Abandon the job to remove its record</source>
+        <translation>Il ne reste rien à faire dans cette étape. Abandonnez l’opération pour supprimer son suivi</translation>
+    </message>
+    <message>
+        <source>expected a CLUSTER, alone or with resume or abandon and an ID</source>
+        <translation>CLUSTER attendu, seul ou suivi de resume ou abandon et d’un ID</translation>
+    </message>
+    <message>
+        <source>list running and unfinished jobs; resume or abandon one</source>
+        <translation>lister, reprendre ou abandonner les opérations</translation>
+    </message>
+    <message>
+        <source>Show who is running what. Exit status 1 means that a job is unfinished.</source>
+        <translation>Afficher qui exécute quoi. Le code de sortie 1 signale une opération inachevée.</translation>
+    </message>
+    <message>
+        <source>Continue an unfinished job.</source>
+        <translation>Reprendre une opération inachevée.</translation>
+    </message>
+    <message>
+        <source>Remove the record of an unfinished job.</source>
+        <translation>Supprimer le suivi d’une opération inachevée.</translation>
+    </message>
+    <message>
+        <source>%1. This has lasted for more than four hours: end it, or accept the problem</source>
+        <translation>%1. Cela dure depuis plus de quatre heures : mettez-y fin, ou acceptez le problème</translation>
+    </message>
+    <message>
+        <source>%1 is still offline, and this action did not complete: %2</source>
+        <translation>%1 est toujours hors ligne, et cette action n’a pas abouti : %2</translation>
+    </message>
+    <message>
+        <source>%1. Not seen running: %2</source>
+        <translation>%1. Aucune exécution constatée : %2</translation>
+    </message>
+    <message>
+        <source>Finish the job with the release that started it, or delete the record with “%1”</source>
+        <translation>Terminez l’opération avec la version qui l’a lancée, ou supprimez son suivi avec « %1 »</translation>
+    </message>
+    <message>
+        <source>A power failure was reported. All guests and both nodes are being shut down</source>
+        <translation>Une coupure de courant a été signalée. Toutes les VM et les deux nœuds sont en cours d’arrêt</translation>
+    </message>
+    <message>
+        <source>Restore the power, then check that both nodes start</source>
+        <translation>Rétablissez le courant, puis vérifiez que les deux nœuds démarrent</translation>
+    </message>
+    <message>
+        <source>Update not finished</source>
+        <translation>Mise à jour inachevée</translation>
+    </message>
+    <message>
+        <source>Cluster stop or start not finished</source>
+        <translation>Arrêt ou démarrage du cluster inachevé</translation>
+    </message>
+    <message>
+        <source>Restart after power failure not finished</source>
+        <translation>Reprise après coupure inachevée</translation>
+    </message>
+    <message>
+        <source>Drill not finished</source>
+        <translation>Test de bascule inachevé</translation>
+    </message>
+    <message>
+        <source>Setup stage not finished</source>
+        <translation>Étape d’installation inachevée</translation>
+    </message>
+    <message>
+        <source>Disk replacement not finished</source>
+        <translation>Remplacement de disque inachevé</translation>
+    </message>
+    <message>
+        <source>Resume or abandon the job from the Problems page, or run “%1”</source>
+        <translation>Reprenez ou abandonnez l’opération depuis la page Problèmes, ou lancez « %1 »</translation>
+    </message>
+    <message>
+        <source>Job record unreadable on %1</source>
+        <translation>Suivi d’opération illisible sur %1</translation>
+    </message>
+    <message>
+        <source>An action of another Binôme release</source>
+        <translation>Action d’une autre version de Binôme</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, inaccessible or from a later release</source>
+        <translation>%1 est endommagé, inaccessible ou issu d’une version plus récente</translation>
+    </message>
+    <message>
+        <source>Running on the nodes, unattended</source>
+        <translation>En cours sur les nœuds, sans opérateur</translation>
+    </message>
+    <message>
+        <source>Run by %1 since %2</source>
+        <translation>Lancée par %1 le %2</translation>
+    </message>
+    <message>
+        <source>Run by %1 since %2, step %3 of %4: %5</source>
+        <translation>Lancée par %1 le %2, étape %3 sur %4 : %5</translation>
+    </message>
+    <message>
+        <source>No console is running this job</source>
+        <translation>Aucune console n’exécute cette opération</translation>
+    </message>
+    <message>
+        <source>Stopped at “%1”</source>
+        <translation>Interrompue à l’étape « %1 »</translation>
+    </message>
+    <message>
+        <source>%1. Started by %2 on %3</source>
+        <translation>%1. Lancée par %2 le %3</translation>
+    </message>
+    <message>
+        <source>In progress: %1. %2</source>
+        <translation>Opération en cours : %1. %2</translation>
+    </message>
+    <message>
+        <source>Restart the repair or finish it with the same options.</source>
+        <translation>Recommencez la réparation, ou terminez-la avec les mêmes options.</translation>
+    </message>
+    <message>
+        <source>Finish the repair.</source>
+        <translation>Terminez la réparation.</translation>
+    </message>
+    <message>
+        <source>Update both nodes</source>
+        <translation>Mettre à jour les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Shutdown on battery power</source>
+        <translation>Arrêt sur batterie</translation>
+    </message>
+    <message>
+        <source>The login on %1 will expire</source>
+        <translation>Le compte sur %1 va expirer</translation>
+    </message>
+    <message>
+        <source>The cluster has no unfinished job with the ID %1</source>
+        <translation>Le cluster n’a aucune opération inachevée portant l’ID %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. If it has a copy of the record, the job will be listed again when the node returns</source>
+        <translation>Impossible d’interroger %1. S’il détient une copie du suivi, l’opération réapparaîtra à son retour</translation>
+    </message>
+    <message>
+        <source>A node has no vote from the quorum server. The drill restores the connection by itself within a few minutes</source>
+        <translation>Un nœud n’a pas le vote du serveur de quorum. Le test rétablit la connexion de lui-même en quelques minutes</translation>
+    </message>
+    <message>
+        <source>Both nodes are back in service. The drill has no result, so run it again to test the failover</source>
+        <translation>Les deux nœuds sont de nouveau en service. Le test n’a pas donné de résultat : relancez-le pour vérifier la bascule</translation>
+    </message>
+    <message>
+        <source>Resume the job “%1”</source>
+        <translation>Reprendre l’opération « %1 »</translation>
+    </message>
+    <message>
+        <source>Run “%1” again to resume this job</source>
+        <translation>Relancez « %1 » pour reprendre cette opération</translation>
+    </message>
+    <message>
+        <source>Abandon the job “%1”</source>
+        <translation>Abandonner l’opération « %1 »</translation>
+    </message>
+    <message>
+        <source>A repair cannot be abandoned, because its record keeps guests from starting on old data. Finish it instead</source>
+        <translation>Une réparation ne peut pas être abandonnée, car son suivi empêche les VM de démarrer sur des données périmées. Terminez-la</translation>
+    </message>
+    <message>
+        <source>%1 may be partly upgraded. Check its packages before it runs guests</source>
+        <translation>%1 n’est peut-être que partiellement mis à jour. Vérifiez ses paquets avant de lui confier des VM</translation>
+    </message>
+    <message>
+        <source>The remaining steps will not run, and completed steps will not be undone</source>
+        <translation>Les étapes restantes ne seront pas exécutées, et les étapes terminées ne seront pas annulées</translation>
+    </message>
+    <message>
+        <source>Watcher on %1</source>
+        <translation>Surveillance sur %1</translation>
+    </message>
+    <message>
+        <source>Target %1 refused the login: %2. To avoid locking the account, the next attempt is in %3, or when the watcher restarts.</source>
+        <translation>La destination %1 a refusé l’authentification : %2. Pour ne pas verrouiller le compte, le prochain essai aura lieu dans %3, ou au redémarrage du service.</translation>
+    </message>
+    <message>
+        <source>the server refused the login or its method</source>
+        <translation>le serveur a refusé les identifiants ou la méthode d’authentification</translation>
+    </message>
+    <message>
+        <source>the proxy replied with status %1</source>
+        <translation>le proxy a répondu avec le code %1</translation>
+    </message>
+    <message>
+        <source>it is suspended while an alert has reached nobody</source>
+        <translation>il est suspendu tant qu’une alerte n’a été remise à personne</translation>
+    </message>
+    <message>
+        <source>the OAuth token request failed: %1</source>
+        <translation>la demande de jeton OAuth a échoué : %1</translation>
+    </message>
+    <message>
+        <source>the reply has no valid bearer token</source>
+        <translation>la réponse ne contient aucun jeton d’accès valide</translation>
+    </message>
+    <message>
+        <source>Alerts for %1 were dropped</source>
+        <translation>Alertes supprimées pour %1</translation>
+    </message>
+    <message>
+        <source>The queue of a target holds at most %1 alerts.</source>
+        <translation>La file d’attente d’une destination est limitée à %1 alertes.</translation>
+    </message>
+    <message>
+        <source>See the Incidents page for the full history.</source>
+        <translation>Consultez l’historique complet sur la page Incidents.</translation>
+    </message>
+    <message>
+        <source>Alert target %1 is failing</source>
+        <translation>Destination d’alerte %1 en échec</translation>
+    </message>
+    <message>
+        <source>Fix or remove the target. The Alerts page lists the alerts that are waiting.</source>
+        <translation>Corrigez ou supprimez la destination. La page Alertes affiche les alertes en attente.</translation>
+    </message>
+    <message>
+        <source>State folder is not writable</source>
+        <translation>Dossier d’état inaccessible en écriture</translation>
+    </message>
+    <message>
+        <source>Check the free space and permissions of %1. Alerts are still sent, but a restart may lose or repeat some.</source>
+        <translation>Vérifiez l’espace libre et les droits de %1. Les alertes partent toujours, mais un redémarrage peut en perdre ou en répéter.</translation>
+    </message>
+    <message>
+        <source>An https URL is required.</source>
+        <translation>Une URL https est requise.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -26912,6 +27176,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>Fix</source>
         <translation>Corriger</translation>
     </message>
+    <message>
+        <source>Abandon…</source>
+        <translation>Abandonner…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ProblemWords</name>
@@ -27022,6 +27290,14 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>End maintenance…</source>
         <translation>Terminer la maintenance…</translation>
+    </message>
+    <message>
+        <source>Resume…</source>
+        <translation>Reprendre…</translation>
+    </message>
+    <message>
+        <source>Abandon…</source>
+        <translation>Abandonner…</translation>
     </message>
 </context>
 <context>
@@ -28594,6 +28870,30 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>The name %1 is already in use.</source>
         <translation>Le nom %1 est déjà utilisé.</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>Authentification</translation>
+    </message>
+    <message>
+        <source>Password or none</source>
+        <translation>Mot de passe ou aucune</translation>
+    </message>
+    <message>
+        <source>Token URL</source>
+        <translation>URL du jeton</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>ID client</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Secret client</translation>
+    </message>
+    <message>
+        <source>OAuth scope</source>
+        <translation>Portée OAuth</translation>
     </message>
 </context>
 <context>
