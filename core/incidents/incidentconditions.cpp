@@ -30,6 +30,7 @@ constexpr auto guestRestartsWithin = 30s;
 constexpr auto guestDrainsWithin = 5min;
 constexpr auto guestMovesWithin = 60min;
 constexpr auto failoverSettlesWithin = 30s;
+constexpr auto leaseIsRestoredWithin = 30s; // on a node that has rebooted
 constexpr auto sshReconnectsWithin = 30s;
 constexpr auto firstReplicationStartsWithin = 5min;
 constexpr auto clusterNoticesWithin = 10min; // the problem normally changes its kind much earlier
@@ -239,8 +240,9 @@ std::chrono::seconds alertDelayOf(const Problem &problem)
     case IoSuspended:
     case QuorumLost:
     case NewerWrites:
-    case JobUnfinished:
         return pollsAgreeWithin;
+    case JobUnfinished:
+        return leaseIsRestoredWithin;
     case ResourceStopped:
     case ClusterStopped:
         return guestRestartsWithin;

@@ -20,6 +20,7 @@ namespace
 {
 // In seconds.
 constexpr qint64 eventLeadTime = 5;
+constexpr qint64 resultIsStableAfter = 10;
 constexpr qint64 confirmedAfterRestart = 5;
 
 const QString wasClusterMarker = u"cluster-was-seen"_s;
@@ -184,6 +185,14 @@ bool IncidentTracker::isDue(const IncidentCondition &condition, const QDateTime 
         if (const JournalEntry *action
             = findPlannedActionFor(m_actions.all(), condition, firstSeen);
             action && !drillCodeOf(*action).isEmpty())
+            return true;
+    }
+    // The result of an action is recorded before the next action can mask it for a while.
+    if (isTrackedByProblem(condition.type, condition.subject)
+        && firstSeen.secsTo(now) >= resultIsStableAfter) {
+        const auto expected
+            = expectationOf(condition.problem, condition.guest, firstSeen, m_actions.all());
+        if (expected && expected->isResult && expected->action->outcome && now < expected->until)
             return true;
     }
     // The problems that a session starts with become due together, so that they are announced once.

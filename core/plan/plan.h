@@ -27,7 +27,8 @@ struct StepProgress {
 
 struct StepInfo;
 
-class Shell // blocking; action threads only
+// Blocking; action threads only.
+class Shell
 {
 public:
     virtual ~Shell() = default;

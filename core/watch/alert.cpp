@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/alert.h"
 
+#include "core/action/safety/verbcommand.h"
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentjson.h"
 #include "core/incidents/incidentsummary.h"
@@ -154,7 +155,7 @@ Alert alertOf(AlertEvent event, const QString &cluster, const IncidentRecord &re
             .from = record.from,
             .until = record.until,
             .title = toSingleAlertLine(rendered(alertTitle(event, cluster, record))),
-            .message = joinedLines(alertLines(record))};
+            .message = withClusterName(joinedLines(alertLines(record)), cluster)};
 }
 
 Alert summaryAlert(const QString &cluster, const QList<IncidentRecord> &records,

@@ -28,6 +28,12 @@ bool isUnresolved(const Core::Outcome &outcome, const QList<Core::StepEffect> &e
     return outcome.kind != Core::OutcomeKind::Done;
 }
 
+// A job keeps its identity although its remaining steps change. Any other plan is its commands.
+QString taskIdentity(const Core::JobIntent &job, const QStringList &commands)
+{
+    return job.kind == Core::JobKind::Action ? job.jobId() + commands.join(u'\n') : job.jobId();
+}
+
 bool isSameRequest(const Task &a, const Task &b)
 {
     if (a.cluster != b.cluster)
@@ -39,6 +45,9 @@ bool isSameRequest(const Task &a, const Task &b)
 
 Task taskOf(const Core::JournalEntry &entry)
 {
+    QStringList commands;
+    for (const Core::JournalStep &step : entry.steps)
+        commands << step.preview;
     const bool endedByItself = entry.endedAt.isValid() && !entry.foundAtStart;
     Task task{.cluster = entry.cluster,
               .title = entry.title,
@@ -46,7 +55,7 @@ Task taskOf(const Core::JournalEntry &entry)
               .at = endedByItself ? entry.endedAt : entry.at,
               .outcome = entry.outcome,
               .auditId = entry.id,
-              .job = entry.job ? entry.job->jobId() : QString()};
+              .job = entry.job ? taskIdentity(*entry.job, commands) : QString()};
     QList<Core::StepEffect> effects;
     for (const Core::JournalStep &step : entry.steps)
         effects << step.effect;
@@ -61,13 +70,16 @@ Task taskOf(const Core::JournalEntry &entry)
 
 void TaskList::add(ActionRecord &record)
 {
+    QStringList commands;
+    for (const Core::Step &step : record.plan().steps)
+        commands << step.info.preview;
     const Task task{.id = ++m_lastId,
                     .cluster = record.cluster(),
                     .title = record.plan().title,
                     .verb = record.plan().verb,
                     .at = record.beganAt(),
                     .record = &record,
-                    .job = record.plan().job.jobId()};
+                    .job = taskIdentity(record.plan().job, commands)};
     // A refused attempt changed nothing, so the next attempt replaces it.
     m_tasks.removeIf([&task](const Task &earlier) {
         return earlier.outcome && earlier.outcome->kind == Core::OutcomeKind::Refused

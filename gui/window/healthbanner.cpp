@@ -111,9 +111,11 @@ void HealthBanner::updateNotice()
     if (m_leading) {
         const Core::Problem &problem = m_leading->problem;
         const bool isUrgent = !problem.summary.isEmpty();
+        // The button already offers the next step of a job.
+        const bool showsNextStep = isUrgent && problem.remedy != Core::Remedy::ResumeJob;
         m_notice->show(toneOf(problem.state),
                        Core::rendered(isUrgent ? problem.summary : problem.title),
-                       Core::rendered(isUrgent ? problem.nextStep : problem.consequence));
+                       Core::rendered(showsNextStep ? problem.nextStep : problem.consequence));
     } else if (hasReminder) {
         m_notice->show(Tone::Neutral, Core::rendered(m_reminder.headline),
                        Core::rendered(m_reminder.sentence));

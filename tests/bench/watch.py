@@ -4,7 +4,7 @@
 """Measures `binomectl watch` on training clusters that run at real speed.
 
 latency  From the lab command that causes a split brain to the webhook. This is an upper bound, because it
-         includes the command itself.
+         includes the command itself. Then the same for a failed guest, with and without a drill running.
 load     CPU time and memory of the watcher alone. Profiles share labs, with connections of their own,
          and sharedreader.pl answers on the machines.
 """
@@ -15,13 +15,14 @@ import os
 import pathlib
 import re
 import statistics
+import subprocess
 import sys
 import tempfile
 import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "watch"))
-from watchrig import Lab, Receiver, Watcher, fetch, wait_for  # noqa: E402
+from watchrig import Lab, Receiver, Watcher, fetch, stop, wait_for  # noqa: E402
 
 PROFILES_PER_LAB = 25
 SCRAPE_SECONDS = 15
@@ -75,6 +76,31 @@ def latency(programs, rounds):
           f"of {rounds}  {target('< 2 s', max(delays) < 2)}")
 
 
+def guest_alert_delay(programs, during_action):
+    with watching(programs, 1) as (watcher, _, receiver, labs), contextlib.ExitStack() as cleanup:
+        lab = labs[0]
+        if during_action:
+            drill = subprocess.Popen(
+                [programs / "binomectl", "node", lab.profile, "test-quorum-loss", "--yes", "--reason", "benchmark"],
+                env=os.environ | {"BINOME_DATA": str(watcher.log.parent / "console")}, stdout=subprocess.DEVNULL)
+            cleanup.callback(stop, drill)
+            wait_for(lambda: "drill" in watcher.ctl("jobs", lab.profile).stdout, "the drill")
+        time.sleep(3)
+        caused = time.time()
+        lab.run("do", "guest-io-error", "100")
+        request = wait_for(lambda: next((one for one in receiver.requests
+                                         if one["body"]["type"] == "guest-failure"), None), "the webhook")
+        assert not during_action or drill.poll() is None, "the drill ended before the alert"
+        return request["at"] - caused
+
+
+def latency_during_action(programs, rounds):
+    pairs = [(guest_alert_delay(programs, False), guest_alert_delay(programs, True)) for _ in range(rounds)]
+    idle, busy = (sorted(delays) for delays in zip(*pairs))
+    print(f"failed guest to webhook: {idle[0]:.1f} to {idle[-1]:.1f} s, during an action {busy[0]:.1f} to {busy[-1]:.1f} s, "
+          f"ratio of the medians {statistics.median(busy) / statistics.median(idle):.2f}")
+
+
 def usage(process):
     """CPU seconds and resident MiB."""
     fields = pathlib.Path(f"/proc/{process.pid}/stat").read_text().rpartition(") ")[2].split()
@@ -112,6 +138,7 @@ def main():
     options = parser.parse_args()
     if options.rounds:
         latency(options.programs, options.rounds)
+        latency_during_action(options.programs, options.rounds)
     costs = [load(options.programs, count, options.warm_up, options.seconds) for count in options.clusters]
     if len(costs) > 1 and costs[0]:
         ratio = costs[-1] / costs[0]

@@ -106,8 +106,8 @@ void Life::runRoutine(const Routine &routine, bool withFault)
     m_judge.intended = routine.intended;
     for (int i = 0; i < routine.verbs.size(); ++i) {
         const bool isDone = runVerb(routine.verbs.at(i), faultAt == 2 * i);
-        // Nothing of a failed action is intended, but the result of an earlier one still is.
-        if (!isDone && i == 0)
+        // After a failed action, only an earlier result or a disabled service is still intended.
+        if (!isDone && i == 0 && routine.verbs.first().kind != VerbKind::DisableService)
             m_judge.intended.clear();
         if (faultAt == 2 * i + 1)
             return causeFault();

@@ -34,6 +34,8 @@ bool covers(const Watch::Alert &alert, const QString &trouble)
         return true;
     if (trouble.startsWith(u"guest"))
         return alert.severity == u"critical" && alert.message.contains(trouble.section(u' ', 1));
+    if (trouble.startsWith(u"node"))
+        return alert.type == u"problem" && alert.subject == QString(trouble).remove(u' ');
     return trouble.startsWith(u"copy") && alert.type == u"node-failure";
 }
 } // namespace

@@ -4,8 +4,6 @@
 
 #include "tests/faults/labprobes.h"
 
-#include <algorithm>
-
 namespace Faults
 {
 using namespace Core;
@@ -78,10 +76,7 @@ QList<Routine> drbdRoutines(const Lab::World &world, int node)
 {
     const Verb on{.node = nodeName(node), .resource = ResourceName(u"r1"_s)};
     QList<Routine> routines{routineOf(on, {Adjust}), routineOf(on, {Verify})};
-    const auto usesCopy = [node](const Lab::Guest &guest) {
-        return Lab::runsOn(guest, node) && guest.hasDiskOn("r1");
-    };
-    if (std::ranges::any_of(world.guests, usesCopy))
+    if (!world.resource("r1")->side(node).active.empty()) // a volume holds the device open
         return routines;
     const QStringList copy{u"copy r1"_s};
     return routines << routineOf(on, {Secondary, Disconnect, Connect, Primary}, copy)

@@ -53,7 +53,7 @@ reboot_around()
 
 episode_reboot()
 {
-    reboot_around "$node" like "Reboot $node.*Run by .*@.* step [0-9]" ctl jobs
+    reboot_around "$node" like "Restart $node.*Run by .*@.* step [0-9]" ctl jobs
     stays_silent
 }
 
@@ -90,9 +90,20 @@ episode_move()
     stays_silent
 }
 
+# The hardware's part in a drill. The node then stays in its firmware.
+reset_on_request()
+{
+    wait_for 300 rm "$world/$1/root/reset"
+    touch "$world/$1/in-firmware"
+    unplug "$1"
+    power_off "$1"
+    power_on "$1"
+}
+
 episode_drill()
 {
-    { wait_for 300 test -e "$world/$node/in-firmware" && await_step "Wait for $node to boot" && finish_boot "$node"; } &
+    : >"$world/last-output"
+    { reset_on_request "$node" && await_step "Wait for $node to boot" && finish_boot "$node"; } &
     act node test-power-loss "$node" --confirm "$node"
     stays_silent
 }
@@ -137,10 +148,12 @@ episode_failed_drill()
 {
     local began=$SECONDS
     on n2 touch "/run/fault-$subject-start"
+    reset_on_request n1 &
     fails act node test-power-loss n1 --confirm n1
     output_matches "$subject failed to start on n2"
     ((SECONDS - began < patience))
     await_alert "opened node-failure"
+    like "Service +(bad|critical)" ctl status
     await_alert "$subject"
     await_alert 'Drill not finished'
     on n2 rm "/run/fault-$subject-start"

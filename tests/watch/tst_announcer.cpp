@@ -46,13 +46,6 @@ class TstAnnouncer : public QObject
     std::unique_ptr<Outbox> m_outbox;
     std::unique_ptr<Announcer> m_announcer;
 
-    static IncidentRecord nodeWarning(const QString &id)
-    {
-        IncidentRecord record = nodeFailure(id);
-        record.severity = VerdictState::Warning;
-        return record;
-    }
-
 private slots:
     void init()
     {
@@ -160,8 +153,9 @@ private slots:
 
     void anOlderConsoleDelaysOnlyWarningsAndDropsNone()
     {
-        IncidentRecord warning = nodeWarning(u"warning"_s);
-        const IncidentRecord critical = nodeFailure(u"critical"_s, u"node2"_s);
+        IncidentRecord warning = nodeFailure(u"warning"_s);
+        IncidentRecord critical = nodeFailure(u"critical"_s, u"node2"_s);
+        critical.severity = VerdictState::Bad;
         m_announcer->update({warning, critical}, m_now, ConsoleAction::Undescribed);
         warning.until = nightAt(90);
         m_announcer->update({warning, critical}, m_now, ConsoleAction::Undescribed);
@@ -177,7 +171,8 @@ private slots:
         updateIncidents({known});
         IncidentRecord splitBrain = nodeFailure(u"split"_s, u"r1"_s);
         splitBrain.type = IncidentType::SplitBrain;
-        const QList<IncidentRecord> records{nodeWarning(u"new"_s), splitBrain, known};
+        splitBrain.severity = VerdictState::Bad;
+        const QList<IncidentRecord> records{nodeFailure(u"new"_s), splitBrain, known};
         m_announcer->update(records, m_now, ConsoleAction::Undescribed);
         const auto isAlerting = [&](const QString &incident, const QDateTime &now) {
             MetricSet metrics;
@@ -194,8 +189,7 @@ private slots:
 
     void aLongActionDoesNotHideAnIncident()
     {
-        m_announcer->update({nodeWarning(u"first"_s)}, nightAt(16 * 60),
-                            ConsoleAction::Undescribed);
+        m_announcer->update({nodeFailure()}, nightAt(16 * 60), ConsoleAction::Undescribed);
         QCOMPARE(queuedAlertsText(), u"opened:first"_s);
     }
 

@@ -233,7 +233,7 @@ class Scenario:
                            "--reason", "test")
         assert done.returncode == 0, done.stdout + done.stderr
         wait_for(lambda: "binome_incident_open{" not in self.metrics(), "the end of the drill's incident")
-        assert "held back" in watcher.log.read_text()
+        assert "planned" in watcher.ctl("incidents", lab.profile).stdout
         expect(self.alerts("/drill"), [])
 
     def the_watcher_stops_cleanly_and_logged_no_secret(self):

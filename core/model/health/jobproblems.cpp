@@ -3,8 +3,10 @@
 #include "core/model/health/jobproblems.h"
 
 #include "core/base/command.h"
+#include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/guests.h"
 #include "core/model/health/jobs.h"
 
 #include <algorithm>
@@ -35,6 +37,21 @@ Problem jobProblem(ProblemKind kind, const Job &job, const ClusterSnapshot &snap
     return problem;
 }
 
+// A cluster stop disables the HA guests, so their own state looks intended.
+void noteStoppedGuests(Problem &problem, const ClusterSnapshot &snapshot)
+{
+    QStringList stopped;
+    for (const GuestView &guest : guestsOf(snapshot)) {
+        if (guest.highlyAvailable && guest.hosts.isEmpty())
+            stopped << shortGuestName(guest.id, guest.name);
+    }
+    if (stopped.isEmpty())
+        return;
+    problem.state = VerdictState::Bad;
+    problem.consequence = Message::tr("%1. Not seen running: %2",
+                                      {MessageList{problem.consequence}, shortList(stopped)});
+}
+
 Problem unfinishedJobProblem(const Job &job, const ClusterSnapshot &snapshot)
 {
     Problem problem = jobProblem(ProblemKind::JobUnfinished, job, snapshot);
@@ -43,6 +60,8 @@ Problem unfinishedJobProblem(const Job &job, const ClusterSnapshot &snapshot)
         = Message::tr("%1. %2", {MessageList{job.title}, MessageList{problem.consequence}});
     problem.nextStep = resumeOrAbandonAdvice(job);
     problem.remedy = Remedy::ResumeJob;
+    if (job.intent.kind == JobKind::ClusterStop)
+        noteStoppedGuests(problem, snapshot);
     return problem;
 }
 

@@ -108,7 +108,7 @@ Message jobStatusText(const Job &job)
         : Message::tr("Stopped at “%1”", {MessageList{job.phase}});
     if (job.owner.isEmpty())
         return stopped;
-    return Message::tr("%3. Started by %1 on %2", origin + QList<Argument>{MessageList{stopped}});
+    return Message::tr("%1. Started by %2 on %3", QList<Argument>{MessageList{stopped}} + origin);
 }
 
 Message runningJobText(const Job &job)

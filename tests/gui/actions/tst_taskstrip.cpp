@@ -143,7 +143,7 @@ private slots:
         Desk desk;
         desk.runAndCloseSheet()->end(OutcomeKind::Failed, 0);
         ActionPlan other = FakeAction::safe();
-        other.title = message("Resume the resync of r1");
+        other.steps.front().info.preview = u"drbdadm resume-sync r1"_s;
         FakeAction::Feed *feed = desk.runAndCloseSheet(other);
         QVERIFY(desk.unresolved()->isVisible() && desk.current()->isVisible());
         feed->end(OutcomeKind::Done);

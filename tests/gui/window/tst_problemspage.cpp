@@ -181,13 +181,13 @@ private slots:
     {
         Core::ActionPlan plan;
         plan.title = Core::message("Repair r1");
-        plan.verb = Core::Verb{.kind = Core::VerbKind::Repair, .resource = SampleCluster::r1};
+        plan.job = {Core::JobKind::Repair, u"r1"_s};
         const ProblemsDesk desk(SampleCluster::provenSplit());
         desk.page.setRunningPlanLookup([&plan] { return &plan; });
         QVERIFY(desk.selectProblem(splitBrainId));
         QVERIFY(desk.details().startsWith(u"Action in progress: Repair r1"_s));
         QCOMPARE(desk.button(u"fixProblem"_s).text(), u"Show replication"_s);
-        plan.verb->resource = Core::ResourceName(u"r2"_s);
+        plan.job.subject = u"r2"_s;
         QVERIFY(desk.selectProblem(splitBrainId));
         QCOMPARE(desk.button(u"fixProblem"_s).text(), u"Repair…"_s);
     }

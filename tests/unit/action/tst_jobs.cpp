@@ -9,7 +9,8 @@
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/actionconsoles.h"
-#include "tests/unit/provensample.h"
+#include "tests/unit/fencesample.h"
+#include "tests/unit/migratesample.h"
 
 #include <QProcess>
 
@@ -36,7 +37,7 @@ struct JobNodes : Nodes {
 
     ClusterSnapshot poll() const
     {
-        ClusterSnapshot snapshot = Sample::proven();
+        ClusterSnapshot snapshot = Sample::haCluster();
         for (const NodeName &node : {node1, node2}) {
             QProcess probe;
             probe.start(
@@ -152,14 +153,16 @@ private slots:
         QVERIFY(!planVerb(relocate, nodes.poll()).blocked());
         nodes.write(QString::fromLatin1(updateRecordFile), failedUpdate);
         QVERIFY(planVerb(relocate, nodes.poll()).blocked());
-        const ActionPlan fence = planVerb({VerbKind::Fence, node1}, nodes.poll());
+        ClusterSnapshot fenceable = FenceSample::healthy();
+        fenceable.machines[node1].jobs = nodes.poll().machines[node1].jobs;
+        const ActionPlan fence = planVerb({VerbKind::Fence, node1}, fenceable);
         QVERIFY(!fence.blocked());
         QVERIFY(firstWith(fence.findings, &Finding::id, u"job.unfinished"_s));
     }
 
     void aNestedPlanChecksItsEndState()
     {
-        Testing::FakeShell shell(Sample::proven());
+        Testing::FakeShell shell(Sample::haCluster());
         const Planner freeze
             = std::bind_front(planVerb, Verb{.kind = VerbKind::FreezeService, .vmid = 100});
         shell.beforeCommand = [](Testing::FakeShell &cluster, const QString &) {

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/run/runjob.h"
+#include "core/action/steps/steps.h"
 #include "core/incidents/acceptances.h"
 #include "core/parse/nodejobs.h"
-#include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/incidents/trackedcluster.h"
 
@@ -22,8 +22,11 @@ constexpr qint64 oneHour = 3600;
 Job jobOfVerb(const Verb &verb)
 {
     const auto healthy = std::make_shared<const ClusterSnapshot>(proven());
-    Job job = jobOfPlan({planVerb(verb, *healthy), healthy},
-                        {u"run"_s, u"ann@desk"_s, at(0).addYears(10)});
+    ActionPlan plan = planFor(verb, *healthy);
+    if (verb.kind == VerbKind::Fence)
+        plan.changes = {.guests = {{102, {GuestChangeKind::Restarts}}},
+                        .nodes = {{verb.node, NodeChange::Joins}}};
+    Job job = jobOfPlan({plan, healthy}, {u"run"_s, u"ann@desk"_s, at(0).addYears(10)});
     job.step = 0;
     job.progress = 1;
     return job;
@@ -121,7 +124,7 @@ private slots:
             QVERIFY(first.open(folder.filePath(u"incidents"_s)));
             fenceNode2(first, fence);
         }
-        TrackedCluster second(away, 60);
+        TrackedCluster second(withoutAnyContact(60), 60);
         QVERIFY(second.open(folder.filePath(u"incidents"_s)));
         second.showSparsely(away, 600);
         QCOMPARE(alarms(second), QStringList());

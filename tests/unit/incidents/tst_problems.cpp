@@ -13,7 +13,9 @@
 #include "core/stack/stacks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
+#include "tests/unit/fencesample.h"
 #include "tests/unit/incidents/trackedcluster.h"
+#include "tests/unit/migratesample.h"
 #include "tests/unit/zfspair.h"
 
 #include <QTemporaryDir>
@@ -57,7 +59,8 @@ namespace
 {
 bool isEffectOfAction(const Verb &verb, Problem problem)
 {
-    const ClusterSnapshot healthy = Sample::proven();
+    const ClusterSnapshot healthy
+        = verb.kind == VerbKind::Fence ? FenceSample::healthy() : Sample::haCluster();
     if (!problem.resource.isEmpty())
         problem.subject = problem.resource.text();
     return isAmongEffects(problem, expectedEffects(planVerb(verb, healthy), healthy));
@@ -332,7 +335,8 @@ private slots:
         stop.outcome = Outcome{.kind = OutcomeKind::Done};
         stop.endedAt = Sample::at(20);
         const auto explainsIfHealthyAt = [&stop](const QDateTime &time) {
-            return isClusterStopRequested(withoutFinishedRestarts({stop}, time), Sample::at(60));
+            return clusterStopIntent({stop}, time, Sample::at(60))
+                == ClusterStop::Intent::Requested;
         };
         QVERIFY(explainsIfHealthyAt({}));
         QVERIFY(explainsIfHealthyAt(Sample::at(1)));
