@@ -230,5 +230,6 @@ void Life::repair()
         service.stopFails = false;
     m_judge.intended.clear();
     m_judge.expectsSilence = true;
+    m_cluster.pass(45s); // a guest that is still booting would ignore a shutdown
 }
 } // namespace Faults

@@ -104,6 +104,17 @@ private slots:
         QVERIFY(cluster.guestsThatRanTwice().empty());
     }
 
+    void aDrillReportsASecondFault()
+    {
+        FaultyCluster cluster(1);
+        const Verb drill{VerbKind::DrillPowerLoss, nodeName(2)};
+        const QString text
+            = runVerb(cluster, drill, {.step = 2, .events = u"disk-detach node1 r1"_s}).text();
+        QVERIFY2(text.count(u"Fault during the drill: r1"_s) == 1, qPrintable(text));
+        FaultyCluster undisturbed(1);
+        QCOMPARE(runVerb(undisturbed, drill).text(), QString());
+    }
+
     void aFailedDrainReturnsTheGuests()
     {
         using enum VerbKind;

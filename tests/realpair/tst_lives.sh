@@ -123,7 +123,7 @@ kinds = (random.sample(["resource", "link", "quorum", "power", "lan", "crash_loo
          + random.sample(["standby", "cluster_stop", "leave", "reboot", "shutdown", "fence", "drill", "modes", "move"], 2))
 random.shuffle(kinds)
 print(*(kind + ":" + random.choice(["n1", "n2"]) for kind in kinds))' "$seed")
-    [ -n "${BINOME_LIVES:-}" ] || read -r -a episodes <<<"${BINOME_EPISODES:-resource:n1 death_in_standby:n2 fault_during_reboot:n2}"
+    [ -n "${BINOME_LIVES:-}" ] || read -r -a episodes <<<"${BINOME_EPISODES:-resource:n1 death_in_standby:n2 failed_drill:n1}"
     for episode in "${episodes[@]}"; do
         behaviour "life $seed: $episode"
         node=${episode#*:} announced=$(wc -l <"$world/alerts")

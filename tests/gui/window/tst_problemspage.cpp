@@ -177,6 +177,23 @@ private slots:
         QVERIFY(list.currentItem()->text().endsWith(Core::rendered(results.last().text)));
     }
 
+    void anUnfinishedJobCanBeResumedOrAbandoned()
+    {
+        Core::ClusterSnapshot cluster = SampleCluster::provenSplit();
+        cluster.machines.first().jobs.value
+            = Core::NodeJobs{.records = {{.intent = {Core::JobKind::Drill}}}};
+        const ProblemsDesk desk(cluster);
+        QList<Core::Remedy> requested;
+        connect(&desk.page, &ProblemsPage::remedyRequested, this,
+                [&requested](const Core::Problem &problem) { requested << problem.remedy; });
+        QVERIFY(desk.selectProblem(u"job.unfinished:drill"_s));
+        desk.button(u"fixProblem"_s).click();
+        desk.button(u"abandonJob"_s).click();
+        QCOMPARE(requested, (QList{Core::Remedy::ResumeJob, Core::Remedy::AbandonJob}));
+        QVERIFY(desk.selectProblem(splitBrainId));
+        QVERIFY(desk.button(u"abandonJob"_s).isHidden());
+    }
+
     void aRunningRepairIsNotOfferedAgain()
     {
         Core::ActionPlan plan;
