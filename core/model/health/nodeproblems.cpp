@@ -158,12 +158,11 @@ Message NodeAssessment::troubleshootingHint() const
 
 bool NodeAssessment::cannotFence() const
 {
-    const Consequence fencing
-        = kindOf(m_snapshot).fencing(m_node.name, false, m_peer.name, m_snapshot);
+    const ClusterKind &kind = kindOf(m_snapshot);
+    const Consequence fencing = kind.fencing(m_node.name, false, m_peer.name, m_snapshot);
     // fenced retries silently, whereas Pacemaker reports each attempt that fails.
-    const bool isBmcSilent
-        = kindOf(m_snapshot).hasFenceDomain() && m_node.bmc.value(Observer(m_peer.name)).error;
-    return fencing.state == VerdictState::Warning || isBmcSilent
+    return fencing.state == VerdictState::Warning
+        || (kind.hasFenceDomain() && m_node.bmc.value(Observer(m_peer.name)).error)
         || hasTimeElapsed(m_node.contact.since.value_or(QDateTime()),
                           totemTokenTimeout() + longestFencing);
 }
