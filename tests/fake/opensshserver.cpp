@@ -172,8 +172,12 @@ int OpenSshServer::connections() const
 void OpenSshServer::endConnections() const
 {
     QList<qint64> pids = childrenOf(m_process.processId());
-    for (qsizetype i = 0; i < pids.size(); ++i)
+    for (qsizetype i = 0; i < pids.size(); ++i) {
+        // sshd forks after the login, and a child that is missed would keep the connection open.
+        QProcess::execute(QStringLiteral("kill"),
+                          {QStringLiteral("-STOP"), QString::number(pids[i])});
         pids += childrenOf(pids[i]);
+    }
     for (const qint64 pid : std::as_const(pids))
         QProcess::execute(QStringLiteral("kill"), {QStringLiteral("-9"), QString::number(pid)});
 }
