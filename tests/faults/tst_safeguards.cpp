@@ -107,10 +107,10 @@ private slots:
     void aDrillReportsASecondFault()
     {
         FaultyCluster cluster(1);
-        const Verb drill{VerbKind::DrillPowerLoss, nodeName(2)};
+        const Verb drill{VerbKind::DrillPowerLoss, nodeName(1)};
         const QString text
-            = runVerb(cluster, drill, {.step = 2, .events = u"disk-detach node1 r1"_s}).text();
-        QVERIFY2(text.count(u"Fault during the drill: r1"_s) == 1, qPrintable(text));
+            = runVerb(cluster, drill, {.step = 2, .events = u"guest-stop 103"_s}).text();
+        QVERIFY2(text.count(u"Fault during the drill: Guest 103"_s) == 1, qPrintable(text));
         FaultyCluster undisturbed(1);
         QCOMPARE(runVerb(undisturbed, drill).text(), QString());
     }
