@@ -150,7 +150,7 @@ void Outbox::enforceLimit(const QString &target, const QDateTime &now)
     while (queue.size() > queueLimit) {
         const Alert dropped = queue.takeAt(leastUsefulAlert(queue));
         m_file.removeAlert(target, dropped.id);
-        // One warning stands in for the dropped alerts, also for the heartbeat.
+        // One warning replaces the dropped alerts, also for the heartbeat.
         Alert *warning
             = firstOf(queue, [](const Alert &alert) { return alert.type == droppedAlertsType; });
         if (!warning) {
