@@ -12,7 +12,8 @@ set(CMAKE_AUTOMOC OFF)
 # The tests run hundreds of scenarios, which takes longer than optimizing the code does.
 option(BINOME_OPTIMIZE_LAB "Optimize the training cluster in a debug build" ${BINOME_TOGETHER})
 
-file(GLOB mechanisms CONFIGURE_DEPENDS mechanisms/*.cpp mechanisms/*.h render/*.cpp render/*.h)
+file(GLOB mechanisms CONFIGURE_DEPENDS mechanisms/*.cpp mechanisms/*.h render/*.cpp render/*.h
+     office/*.cpp office/*.h officetools/*.cpp officetools/*.h)
 file(GLOB common CONFIGURE_DEPENDS common/*.cpp common/*.h)
 file(GLOB command CONFIGURE_DEPENDS command/*.cpp command/*.h)
 file(GLOB scenario CONFIGURE_DEPENDS scenario/*.cpp scenario/*.h)

@@ -3,6 +3,7 @@
 #include "labhelp.h"
 
 #include "mechanisms/events.h"
+#include "officetools/events.h"
 
 #include <algorithm>
 #include <iterator>
@@ -25,6 +26,7 @@ constexpr DocumentedOption documentedOptions[]{
     {"--speed", "1..10", "up: accelerate the simulated time."},
     {"--boot-time", "SECONDS", "up: set how long a machine takes to boot."},
     {"--foreground", "", "up: do not detach from the terminal."},
+    {"--office", "", "up: start the Office cluster: Proxmox VE 9 with ZFS."},
     {"--bare", "", "up: start newly installed machines, without a cluster."},
     {"--redfish", "", "up: reach the BMCs by Redfish instead of IPMI."},
     {"--json", "", "up, status: print one JSON document."},
@@ -75,7 +77,18 @@ std::string labHelp()
             "  binome-lab down\n"
             "\nmachines: node1 node2 quorum\n"
             "links: lan drbd lan:MACHINE ipmi:NODE iscsi:NODE ssh:MACHINE\nevents:\n";
-    return text + eventHelp();
+    text += eventHelp() + "\nevents of the Office cluster, whose link sync replaces drbd:\n";
+    for (const std::string &usage : Office::eventUsages())
+        text += "  " + usage + "\n";
+    return text;
+}
+
+std::vector<std::string> allEventNames()
+{
+    std::vector<std::string> names = eventNames();
+    for (const std::string &usage : Office::eventUsages())
+        names.push_back(usage.substr(0, usage.find(' ')));
+    return names;
 }
 
 std::vector<std::string> labOptionNames()
@@ -91,7 +104,7 @@ std::vector<std::string> labCommandNames()
 {
     std::vector<std::string> names{"up",        "down", "status", "facts",
                                    "scenarios", "do",   "run",    "help"};
-    const std::vector<std::string> others = eventNames();
+    const std::vector<std::string> others = allEventNames();
     names.insert(names.end(), others.begin(), others.end());
     return names;
 }

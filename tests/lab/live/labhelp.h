@@ -15,4 +15,5 @@ std::vector<std::string> labCommandNames(); // includes the events, for which `d
 // "; did you mean X?" if `word` is probably a misspelling of a candidate, and else empty.
 std::string spellingHint(const std::string &word, const std::vector<std::string> &candidates);
 
+std::vector<std::string> allEventNames(); // of both clusters
 } // namespace Lab

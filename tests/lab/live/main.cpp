@@ -3,7 +3,6 @@
 #include "common/descendants.h"
 #include "common/wire.h"
 #include "labhelp.h"
-#include "mechanisms/events.h"
 #include "scenarioverbs.h"
 #include "supervisor.h"
 
@@ -51,6 +50,7 @@ struct LabCommandLine {
     bool foreground = false;
     bool bare = false;
     bool redfish = false;
+    bool office = false;
     bool virtually = false;
     int seed = 1;
     bool help = false;
@@ -128,6 +128,8 @@ LabCommandLine parseLabArguments(const Words &given)
             line.bare = true;
         else if (word == "--redfish")
             line.redfish = true;
+        else if (word == "--office")
+            line.office = true;
         else if (word == "--virtual")
             line.virtually = true;
         else if (word == "--help" || word == "-h")
@@ -212,8 +214,9 @@ void report(const LabCommandLine &line)
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
     ::prctl(PR_SET_NAME, "binome-lab");
     ::signal(SIGPIPE, SIG_IGN);
-    auto supervisor = std::make_unique<Supervisor>(
-        Options{line.folder, nodeCommand(), line.speed, line.bootSeconds, line.bare, line.redfish});
+    auto supervisor = std::make_unique<Supervisor>(Options{line.folder, nodeCommand(), line.speed,
+                                                           line.bootSeconds, line.bare,
+                                                           line.redfish, line.office});
     const std::string message = supervisor->start().value_or(std::string());
     if (!message.empty())
         supervisor.reset(); // clean up before reporting the failure
@@ -240,6 +243,8 @@ void detach(int ready)
 
 int up(const LabCommandLine &line)
 {
+    if (line.office && line.bare)
+        return fail("--bare is only for Proxmox VE 3; leave out --bare or --office");
     if (isLabRunning(line.folder))
         return fail("a laboratory already runs in " + line.folder);
     if (isForeignFolder(line.folder))
@@ -321,7 +326,7 @@ int event(const LabCommandLine &line)
     Words words{"event"};
     const bool spelledOut = line.words.front() == "do";
     words.insert(words.end(), line.words.begin() + (spelledOut ? 1 : 0), line.words.end());
-    const Words known = spelledOut ? eventNames() : labCommandNames();
+    const Words known = spelledOut ? allEventNames() : labCommandNames();
     if (words.size() > 1 && std::find(known.begin(), known.end(), words[1]) == known.end())
         return fail((spelledOut ? "no such event: " : "unknown command ") + words[1]
                     + spellingHint(words[1], known));

@@ -34,6 +34,25 @@ bool linkSetupPath(const std::string &root, bool onNode, const std::string &comm
     return good;
 }
 
+bool linkShellTools(const std::string &folder)
+{
+    std::vector<std::string> names
+        = splitAt("basename clear cp date dirname echo env false find flock gzip id less ln nice "
+                  "printf renice rmdir stat stty tac touch uniq xargs",
+                  ' ');
+    names.insert(names.end(), textTools.begin(), textTools.end());
+    std::error_code error;
+    for (const std::string &name : names) {
+        const std::string program
+            = (std::filesystem::exists("/usr/bin/" + name, error) ? "/usr/bin/" : "/bin/") + name;
+        if (!std::filesystem::exists(folder + name, error))
+            std::filesystem::create_symlink(program, folder + name, error);
+        if (error)
+            return false;
+    }
+    return true;
+}
+
 bool makeDataDisk(const std::string &root)
 {
     const std::string path = root + "/dev/sdb";

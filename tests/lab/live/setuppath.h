@@ -14,4 +14,6 @@ bool linkSetupPath(const std::string &root, bool onNode, const std::string &comm
 // Creates `root`/dev/sdb as an empty sparse file, which setup samples before it partitions the
 // disk.
 bool makeDataDisk(const std::string &root);
+// Links the only programs of the workstation that a machine of the Office cluster has.
+bool linkShellTools(const std::string &folder);
 } // namespace Lab

@@ -4,6 +4,7 @@
 
 #include "common/process.h"
 #include "filetree.h"
+#include "officetools/tools.h"
 #include "render/commands.h"
 #include "setuppath.h"
 #include "siteconfig.h"
@@ -131,7 +132,7 @@ bool Site::choosePorts()
                 = {m_network + "." + std::to_string(20 + 20 * observer + node), ipmi};
         good = good && ipmi && bmc.server.port && portFree(bmc.published, SOCK_DGRAM);
     }
-    return good && chooseGuestPorts();
+    return good && (m_office || chooseGuestPorts());
 }
 
 // Guest 100 gets 127.x.y.100. The server behind it has another address, which clients never see.
@@ -173,6 +174,8 @@ std::optional<std::string> Site::prepare(const std::string &commandProgram)
         return "no free port on " + m_network + ".0/24";
     for (int node : {1, 2})
         m_passwords[node] = randomWord(14);
+    if (m_office) // Proxmox VE 9 does not store it, so the console reads it from a file
+        m_passwords[2] = m_passwords[1];
     if (auto error = makeKeys())
         return error;
     for (auto &[name, machine] : m_machines) {
@@ -193,7 +196,7 @@ std::optional<std::string> Site::linkCommands(const MachineSite &machine,
                                               const std::string &commandProgram)
 {
     const bool node = machine.kind == "node";
-    std::vector<std::string> names = commandNames(node);
+    std::vector<std::string> names = m_office ? Office::commandNames(node) : commandNames(node);
     names.emplace_back("lab-shell");
     if (node)
         names.insert(names.end(), {"fence_ipmilan", "ipmitool", "date"});
@@ -206,6 +209,8 @@ std::optional<std::string> Site::linkCommands(const MachineSite &machine,
         if (::symlink(commandProgram.c_str(), link.c_str()) != 0)
             return failure("cannot make " + link);
     }
+    if (m_office && !linkShellTools(bin))
+        return failure("cannot fill " + bin);
     return std::nullopt;
 }
 
@@ -238,7 +243,7 @@ std::optional<std::string> Site::makeMachine(MachineSite &machine)
 {
     const std::string key = readLine(machine.folder + "/host_ed25519.pub");
     machine.hostKey = key.substr(0, key.rfind(' '));
-    if (!writeAtomically(machine.folder + "/sshd_config", sshdConfig(m_folder, machine))
+    if (!writeAtomically(machine.folder + "/sshd_config", sshdConfig(*this, machine))
         || (m_bare && machine.kind == "node" && !makeDataDisk(machine.root)))
         return failure("cannot write " + machine.folder);
     return std::nullopt;
@@ -266,6 +271,7 @@ std::optional<std::string> Site::writeProfile()
         hosts += "[" + machine.published.address + "]:" + std::to_string(machine.published.port)
             + " " + machine.hostKey + "\n";
     if (!writeAtomically(m_folder + "/known_hosts", hosts)
+        || (m_office && !writeAtomically(m_folder + "/bmc-password", m_passwords.at(1) + "\n"))
         || !writeAtomically(m_folder + "/profile.json", profileJson(*this, m_bare)))
         return failure("cannot write in " + m_folder);
     return std::nullopt;

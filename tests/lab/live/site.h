@@ -44,8 +44,8 @@ struct GuestSite {
 class Site
 {
 public:
-    Site(std::string folder, bool bare, bool redfish)
-        : m_folder(std::move(folder)), m_bare(bare), m_redfish(redfish)
+    Site(std::string folder, bool bare, bool redfish, bool office)
+        : m_folder(std::move(folder)), m_bare(bare), m_redfish(redfish), m_office(office)
     {
     }
     ~Site() { release(); }
@@ -60,6 +60,7 @@ public:
 
     const std::string &folder() const { return m_folder; }
     bool usesRedfish() const { return m_redfish; } // whether the profile uses Redfish
+    bool isOffice() const { return m_office; }
     const std::string &network() const { return m_network; }
     const std::map<std::string, MachineSite> &machines() const { return m_machines; }
     const std::map<int, BmcSite> &bmcs() const { return m_bmcs; }
@@ -82,6 +83,7 @@ private:
     std::string m_folder;
     bool m_bare;
     bool m_redfish;
+    bool m_office;
     std::string m_network;
     std::string m_lockPath;
     Fd m_lock;

@@ -38,12 +38,13 @@ bool passwordLocked()
 
 std::string bmcKeys(const Site &site, const MachineSite &machine, bool bare)
 {
-    if (machine.kind != "node" || (!bare && !site.usesRedfish()))
+    if (machine.kind != "node" || (!bare && !site.usesRedfish() && !site.isOffice()))
         return {};
     const int node = machine.name.back() - '0';
     const Endpoint &bmc = site.bmcs().at(node).published;
     if (!bare)
-        return stringPrintf(R"(, "bmc": "redfish://binome@%s:%d")", bmc.address.c_str(), bmc.port);
+        return stringPrintf(R"(, "bmc": "%sbinome@%s:%d")", site.usesRedfish() ? "redfish://" : "",
+                            bmc.address.c_str(), bmc.port);
     return stringPrintf(
         R"(, "bmc": "fence@%s:%d", "setup": {"replicationAddress": "192.168.99.%d/24", )"
         R"("replicationInterface": "eth4", "disk": "/dev/sdb"})",
@@ -69,8 +70,9 @@ std::string jsonText(const std::string &text)
 
 // SHLVL and ZDOTDIR keep the login shell, which sshd always starts, from reading the user's startup
 // files: bash reads them when SHLVL is below 2, and zsh reads them from ZDOTDIR.
-std::string sshdConfig(const std::string &folder, const MachineSite &machine)
+std::string sshdConfig(const Site &site, const MachineSite &machine)
 {
+    const std::string &folder = site.folder();
     std::string text = stringPrintf("Port %d\nListenAddress %s\n", machine.server.port,
                                     machine.server.address.c_str());
     text += "HostKey \"" + machine.folder + "/host_ed25519\"\n";
@@ -80,9 +82,9 @@ std::string sshdConfig(const std::string &folder, const MachineSite &machine)
             "PermitRootLogin prohibit-password\nX11Forwarding no\nPrintMotd no\nPrintLastLog no\n"
             "UseDNS no\nMaxStartups 100\nLogLevel ERROR\nPermitTTY yes\n";
     text += std::string("UsePAM ") + (passwordLocked() ? "yes\n" : "no\n");
-    text += "SetEnv \"BINOME_LAB_DIR=" + folder + "\" BINOME_LAB_NODE=" + machine.name
-        + " \"HOME=" + machine.root + "\" \"ZDOTDIR=" + machine.root
-        + "\" SHLVL=7 LC_ALL=C \"BINOME_LAB_CHILD=" + folder + "\"\n";
+    text += "SetEnv \"BINOME_LAB_DIR=" + folder + "\" BINOME_LAB_NODE=" + machine.name + " \"HOME="
+        + machine.root + "\" \"ZDOTDIR=" + machine.root + "\" SHLVL=7 LC_ALL=C \"BINOME_LAB_CHILD="
+        + folder + (site.isOffice() ? "\" BINOME_FIXED_PATH=1\n" : "\"\n");
     text += "ForceCommand exec " + shellQuoted(machine.folder + "/bin/lab-shell") + "\n";
     return text;
 }
@@ -139,9 +141,10 @@ std::string chassisScript(const std::string &folder, int node)
 std::string profileJson(const Site &site, bool bare)
 {
     const std::string &folder = site.folder();
+    const char *clusterName = site.isOffice() ? "office-lab" : "lab";
     std::string text = stringPrintf(
         "{\n  \"formatVersion\": 1,\n  \"name\": \"%s\",\n  \"role\": \"administrator\",\n",
-        bare ? "practice" : "lab");
+        bare ? "practice" : clusterName);
     if (bare)
         text += R"(  "setup": {"guestId": "100", "guestMemory": "1024", "guestDisk": "2G"},)"
                 "\n";

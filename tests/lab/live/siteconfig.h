@@ -11,7 +11,7 @@ namespace Lab
 {
 
 // Texts of the configuration files that the real servers read.
-std::string sshdConfig(const std::string &folder, const MachineSite &machine);
+std::string sshdConfig(const Site &site, const MachineSite &machine);
 std::string ipmiConfig(const BmcSite &bmc, const Bmc &access);
 std::string ipmiCommands(int node);
 std::string chassisScript(const std::string &folder, int node);

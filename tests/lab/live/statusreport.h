@@ -3,6 +3,7 @@
 #pragma once
 
 #include "mechanisms/simulation.h"
+#include "office/cluster.h"
 #include "site.h"
 
 #include <string>
@@ -12,6 +13,7 @@ namespace Lab
 
 // Returns the true state of the simulation, as text or as a JSON document. docs/lab.md lists the
 // keys.
-std::string statusReport(Simulation &simulation, const Site &site, bool json);
+std::string statusReport(Simulation &simulation, const Office::Cluster *office, const Site &site,
+                         bool json);
 
 } // namespace Lab

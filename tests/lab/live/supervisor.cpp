@@ -5,6 +5,7 @@
 #include "common/descendants.h"
 #include "common/process.h"
 #include "livestage.h"
+#include "officetools/events.h"
 #include "render/commands.h"
 #include "statusreport.h"
 
@@ -31,6 +32,8 @@ constexpr Time filePeriod{200};
 World newWorld(const Options &options)
 {
     World world = options.bare ? bareWorld("127.0.0") : healthyWorld("127.0.0");
+    if (options.office)
+        world = Office::officeWorld("127.0.0");
     world.speed = options.speed;
     world.wallStart = std::time(nullptr);
     if (options.bootSeconds)
@@ -49,7 +52,8 @@ bool changesDrbd(const Control::Words &command)
 } // namespace
 
 Supervisor::Supervisor(Options options)
-    : m_options(std::move(options)), m_site(m_options.folder, m_options.bare, m_options.redfish),
+    : m_options(std::move(options)),
+      m_site(m_options.folder, m_options.bare, m_options.redfish, m_options.office),
       m_fence(m_site), m_simulation(newWorld(m_options), m_fence),
       m_control(m_loop, [this](const Control::Words &words) { return handle(words); })
 {
@@ -177,50 +181,13 @@ void Supervisor::stopMachine(Machine &machine)
             victims.push_back(process);
     }
     killAll(victims);
-    for (const char *inMemory : {"/var/lock/binome", "/var/run/binome-lease"}) {
+    for (const char *inMemory : {"/var/lock/binome", "/var/run/binome-lease", "/run/binome"}) {
         std::error_code error;
         std::filesystem::remove_all(machine.site.root + inMemory, error);
     }
     machine.sshd = -1;
     machine.relay->setRelayMode(relayModeFor(machine.site.name));
     machine.relay->serverDied();
-}
-
-void Supervisor::writeFiles()
-{
-    m_filesWritten = m_loop.now();
-    followEdits();
-    linkPrograms();
-    for (auto &[name, machine] : m_machines)
-        machine.files->update(filesOf(m_simulation.world(), name, m_simulation.queue().now()));
-}
-
-// Applies the edits that SSH sessions make to cluster.conf. A write that pmxcfs refuses is undone
-// by the next update.
-void Supervisor::followEdits()
-{
-    if (m_options.bare)
-        followConfiguration(m_simulation.changeWorld(), m_simulation.readFile);
-    Pmxcfs &pmxcfs = m_simulation.pmxcfs();
-    bool any = false;
-    for (const Node &node : m_simulation.world().nodes) {
-        const auto machine = m_machines.find(node.name);
-        if (node.stage != Stage::Up || machine == m_machines.end() || m_filesWritten < Time{0})
-            continue;
-        FileTree &files = *machine->second.files;
-        std::string text;
-        if (files.detectEdit("etc/pve/cluster.conf", text) == FileTree::Edit::Written)
-            any = pmxcfs.commit(node.id, text) || any;
-        const auto pending = files.detectEdit("etc/pve/cluster.conf.new", text);
-        if (pending == FileTree::Edit::Written)
-            any = pmxcfs.writePending(node.id, text) || any;
-        else if (pending == FileTree::Edit::Removed)
-            any = pmxcfs.dropPending(node.id) || any;
-        if (files.detectEdit("etc/cluster/cluster.conf", text) == FileTree::Edit::Written)
-            pmxcfs.editLocal(node.id, text);
-    }
-    if (any)
-        m_simulation.settle();
 }
 
 void Supervisor::handleSignals()
@@ -275,20 +242,25 @@ void Supervisor::shutDownLab()
     m_site.remove();
 }
 
+Reply Supervisor::runOnMachine(const std::string &machine, const Control::Words &command)
+{
+    followEdits();
+    Reply reply = m_jobs.begin(m_office ? Office::runCommand(*m_office, machine, command)
+                                        : runCommand(m_simulation, machine, command));
+    // The real /proc/drbd and /etc/pve show a change as soon as the command returns.
+    if (changesDrbd(command) || m_options.bare || has(command, "ha-manager")
+        || has(command, "pvesr"))
+        writeFiles();
+    return reply;
+}
+
 Reply Supervisor::handle(const Control::Words &words)
 {
     const std::string &verb = words.empty() ? std::string() : words.front();
     const Control::Words rest(words.empty() ? words.end() : words.begin() + 1, words.end());
     m_simulation.runUntil(m_loop.now() * m_options.speed);
-    if (verb == "run" && !rest.empty()) {
-        followEdits();
-        Reply reply
-            = m_jobs.begin(runCommand(m_simulation, rest.front(), {rest.begin() + 1, rest.end()}));
-        // The real /proc/drbd shows a change as soon as drbdadm returns.
-        if (changesDrbd(rest) || m_options.bare)
-            writeFiles();
-        return reply;
-    }
+    if (verb == "run" && !rest.empty())
+        return runOnMachine(rest.front(), {rest.begin() + 1, rest.end()});
     if (verb == "go-on" && rest.size() == 2)
         return m_jobs.resumeJob(rest[0], rest[1]);
     if (verb == "interrupt" && rest.size() == 2) {
@@ -296,19 +268,22 @@ Reply Supervisor::handle(const Control::Words &words)
         return {};
     }
     if (verb == "event") {
-        const auto refusal = m_simulation.apply(rest);
+        const auto refusal
+            = m_office ? Office::applyEvent(*m_office, rest) : m_simulation.apply(rest);
         follow();
         writeFiles();
         return refusal ? Reply{1, {}, *refusal + "\n"} : Reply{};
     }
     if (verb == "status")
-        return {0, statusReport(m_simulation, m_site, has(rest, "--json")), {}};
+        return {0, statusReport(m_simulation, m_office.get(), m_site, has(rest, "--json")), {}};
     if (verb == "chassis")
         return chassis(rest);
     if (verb == "pdu")
         return pdu(rest);
     if (verb == "route")
         return route(rest);
+    if (verb == "facts" && m_office)
+        return {1, {}, "facts and scenarios need the Proxmox VE 3 cluster\n"};
     if (verb == "facts" && rest.size() == 1)
         return {0,
                 factReport(m_simulation.world(), m_simulation.queue().now(),

@@ -9,6 +9,7 @@
 #include "livefence.h"
 #include "loop.h"
 #include "mechanisms/simulation.h"
+#include "office/cluster.h"
 #include "redfishservice.h"
 #include "site.h"
 #include "tcprelay.h"
@@ -31,6 +32,7 @@ struct Options {
     std::optional<int> bootSeconds;
     bool bare = false; // start before the setup
     bool redfish = false; // the profile reaches the BMCs by Redfish
+    bool office = false; // Proxmox VE 9 instead of 3
 };
 
 // The live driver: virtual time follows the real clock, machines are real servers, and network
@@ -87,11 +89,13 @@ private:
     void writeFiles();
     void linkPrograms();
     void followEdits();
+    void followOfficeEdits(Office::Host host);
     void handleSignals();
     void reap();
     void shutDownLab();
 
     Reply handle(const Control::Words &words);
+    Reply runOnMachine(const std::string &machine, const Control::Words &command);
     Reply pdu(const Control::Words &words);
     Reply chassis(const Control::Words &words);
     Reply route(const Control::Words &words) const;
@@ -101,6 +105,7 @@ private:
     Site m_site;
     LiveFence m_fence;
     Simulation m_simulation;
+    std::unique_ptr<Office::Cluster> m_office;
     Jobs m_jobs;
     Control m_control;
     Fd m_signals;

@@ -94,6 +94,12 @@ std::optional<std::string> Supervisor::start()
         content << std::ifstream(m_site.machines().at(machine).root + "/" + path).rdbuf();
         return content.str();
     };
+    if (m_options.office) {
+        m_office = std::make_unique<Office::Cluster>(m_simulation);
+        m_office->removeFile = [this](const std::string &machine, const std::string &path) {
+            ::unlink((m_site.machines().at(machine).root + "/" + path).c_str());
+        };
+    }
     if (!m_control.listen(m_site.folder()))
         return std::string("cannot open the control socket: ") + std::strerror(errno);
     for (const auto &[name, site] : m_site.machines()) {

@@ -43,6 +43,8 @@ void Machines::scheduleOnNode(int id, Time delay, std::function<void(int)> actio
 
 void Machines::goDown(Node &node, Stage next, Absence absence)
 {
+    if (m_system)
+        m_system->crash(node.id);
     m_daemons.replication.forget(node.id);
     m_daemons.guests.stopAll(node.id);
     m_daemons.groups.forget(node.id);
@@ -95,8 +97,10 @@ void Machines::powerOn(int id)
 
 // Runs the init scripts in sequence: rgmanager with its guests, the other guests, cman, DRBD.
 // Source: redhat-cluster-pve and pve-manager of Proxmox VE 3, and stopall of API2/Nodes.pm.
-void Machines::stopServices(int id, const Step &then)
+void Machines::stopServices(int id, Halt halt, const Step &then)
 {
+    if (m_system)
+        return m_system->shutDown(id, halt, [id, then] { then(id); });
     m_daemons.groups.stop(id);
     runWhenTrue([this](int node) { return !m_world.node(node).rgmanager; }, id,
                 [this, then](int node) {
@@ -130,14 +134,14 @@ void Machines::shutDown(int id)
 {
     if (m_world.node(id).stage != Stage::Up)
         return;
-    stopServices(id, [this](int node) { powerOff(node, Absence::Refused); });
+    stopServices(id, Halt::PowerOff, [this](int node) { powerOff(node, Absence::Refused); });
 }
 
 void Machines::reboot(int id)
 {
     if (m_world.node(id).stage != Stage::Up)
         return;
-    stopServices(id, [this](int node) { reset(node); });
+    stopServices(id, Halt::Reboot, [this](int node) { reset(node); });
 }
 
 void Machines::cutMains(int id, bool withBmc)
@@ -166,6 +170,8 @@ void Machines::completeBoot(int id)
     node.upSince = m_queue.now();
     note(m_world, m_queue.now(), node.name + ": up");
     logBoot(m_world, id, m_queue.now());
+    if (m_system)
+        return m_system->boot(id);
     if (!m_world.resources.empty())
         m_daemons.replication.bringUp(id);
     node.waitsForPeer = true;

@@ -27,11 +27,25 @@ struct Daemons {
     QuorumDisk &qdisk;
 };
 
+enum class Halt { PowerOff, Reboot };
+
+// The software of the nodes, if it is not Proxmox VE 3.
+class OperatingSystem
+{
+public:
+    virtual ~OperatingSystem() = default;
+    virtual void boot(int node) = 0;
+    virtual void crash(int node) = 0; // also at the end of a shutdown
+    virtual void shutDown(int node, Halt halt, const std::function<void()> &then) = 0;
+};
+
 // Power, boot and halt of the three machines, and the order in which a node's daemons start.
 class Machines
 {
 public:
     Machines(World &world, EventQueue &queue, Daemons daemons);
+    void install(OperatingSystem &system) { m_system = &system; }
+    bool runsProxmox3() const { return m_system == nullptr; }
 
     void reset(int node); // immediate; the node boots again
     void powerOff(int node, Absence absence); // immediate
@@ -60,7 +74,7 @@ public:
 private:
     void goDown(Node &node, Stage next, Absence absence);
     using Step = std::function<void(int node)>;
-    void stopServices(int node, const Step &then);
+    void stopServices(int node, Halt halt, const Step &then);
     void leaveClusterCleanly(int node);
     bool isEmpty(int node) const;
     void runWhenTrue(const std::function<bool(int)> &so, int node, const Step &then);
@@ -72,6 +86,7 @@ private:
     World &m_world;
     EventQueue &m_queue;
     Daemons m_daemons;
+    OperatingSystem *m_system = nullptr;
     Alarm m_quorumBoot;
 };
 

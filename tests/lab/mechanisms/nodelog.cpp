@@ -99,7 +99,8 @@ void logBoot(World &world, int id, Time now)
     node.processes.clear();
     logLine(world, id, now, "kernel", "Initializing cgroup subsys cpuset");
     logLine(world, id, now, "kernel",
-            "Linux version 2.6.32-26-pve (root@lola) (gcc version 4.7.2 (Debian 4.7.2-5) ) #1 SMP");
+            "Linux version " + node.kernel
+                + " (root@lola) (gcc version 4.7.2 (Debian 4.7.2-5) ) #1 SMP");
 }
 
 // Daemons start before guests, so they have lower PIDs.

@@ -55,7 +55,8 @@ Simulation::Simulation(World world, FencePort &port)
     m_queue.setAround([this] { m_replication.advance(); },
                       [this, log] {
                           review();
-                          log->review();
+                          if (m_machines.runsProxmox3())
+                              log->review();
                       });
     for (const Node &node : m_world.nodes) {
         logBoot(m_world, node.id, m_queue.now());
@@ -68,6 +69,8 @@ Simulation::Simulation(World world, FencePort &port)
 
 void Simulation::review()
 {
+    if (!m_machines.runsProxmox3())
+        return;
     reviewSessions(m_world, m_queue.now());
     m_membership.review();
     m_qdisk.review();

@@ -25,9 +25,9 @@ std::string nameOfTask(const World &world, int node, Time now, const std::string
     std::array<char, 128> text{};
     const auto ticks = static_cast<unsigned>((now - world.node(node).upSince).count() / 10);
     std::snprintf(text.data(), text.size(),
-                  "UPID:%s:%08X:%08X:%08X:%s:%d:root@pam:", world.nameOf(node).c_str(),
+                  "UPID:%s:%08X:%08X:%08X:%s:%s:root@pam:", world.nameOf(node).c_str(),
                   static_cast<unsigned>(pid), ticks, static_cast<unsigned>(world.wallOn(node, now)),
-                  type.c_str(), vmid);
+                  type.c_str(), vmid == 0 ? "" : std::to_string(vmid).c_str());
     return text.data();
 }
 

@@ -189,6 +189,7 @@ struct Node {
     bool sshdHung = false; // only sshd is hung
     Time upSince{0};
     int boots = 1;
+    std::string kernel = "2.6.32-26-pve";
     std::set<std::string> linksDown; // interfaces that were taken down there, until the next boot
     int memoryMiB = 32768; // memory available to guests
     Bmc bmc;

@@ -200,9 +200,6 @@ std::string statistics(const World &world, Time now)
 
 void addProcesses(Files &files, const World &world, const Node &self, Time now)
 {
-    files["proc/uptime"] = uptime(self.upSince, now);
-    files["proc/sys/kernel/random/boot_id"]
-        = stringPrintf("5b1e0c7a-000%d-4000-8000-%012d\n", self.id, self.boots);
     if (self.drbdLoaded)
         files["proc/drbd"] = procDrbd(world, self.id, now);
     for (const Guest &guest : world.guests) {
@@ -276,7 +273,7 @@ Files nodeFiles(const World &world, const Node &self, Time now)
     files["etc/pve/.rrd"] = statistics(world, now);
     addDrbd(files, world, self);
     addCapacity(files, world, self);
-    addNetwork(files, world, self, now);
+    addKernelFiles(files, world, self, now);
     addProcesses(files, world, self, now);
     return files;
 }
@@ -296,6 +293,14 @@ Files quorumFiles(const World &world, Time now)
 }
 
 } // namespace
+
+void addKernelFiles(Files &files, const World &world, const Node &self, Time now)
+{
+    files["proc/uptime"] = uptime(self.upSince, now);
+    files["proc/sys/kernel/random/boot_id"]
+        = stringPrintf("5b1e0c7a-000%d-4000-8000-%012d\n", self.id, self.boots);
+    addNetwork(files, world, self, now);
+}
 
 Files filesOf(const World &world, const std::string &machine, Time now)
 {

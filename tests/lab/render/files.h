@@ -16,5 +16,7 @@ using Files = std::map<std::string, std::string>;
 
 // Values that depend only on time (uptime, byte counters) are rounded to whole seconds.
 Files filesOf(const World &world, const std::string &machine, Time now);
+// The uptime, the boot ID and the network interfaces of a node that is up.
+void addKernelFiles(Files &files, const World &world, const Node &self, Time now);
 
 } // namespace Lab

@@ -203,7 +203,7 @@ Answer ping(const Call &call)
 
 Answer uname(const Call &call)
 {
-    const std::string release = call.node ? "2.6.32-26-pve" : "2.6.32-358.el6.x86_64";
+    const std::string release = call.node ? call.self().kernel : "2.6.32-358.el6.x86_64";
     if (call.has("-n"))
         return {0, callerIdentity(call).name + "\n", {}};
     if (call.has("-r"))

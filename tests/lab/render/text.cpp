@@ -56,6 +56,11 @@ std::string formatJoinTime(std::time_t time)
     return timeText("%Y-%m-%d %H:%M:%S", time);
 }
 
+void appendItem(std::string &list, const std::string &item)
+{
+    list += list.empty() ? item : "," + item;
+}
+
 bool has(const std::vector<std::string> &arguments, const std::string &option)
 {
     return std::find(arguments.begin(), arguments.end(), option) != arguments.end();

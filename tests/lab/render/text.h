@@ -34,6 +34,8 @@ Answer continueWhen(std::function<bool()> so, std::function<Answer()> then,
 std::string ctimeText(std::time_t time);
 // "2026-11-22 23:20:00", as cman_tool prints it.
 std::string formatJoinTime(std::time_t time);
+// Appends to a list that is separated by commas.
+void appendItem(std::string &list, const std::string &item);
 bool has(const std::vector<std::string> &arguments, const std::string &option);
 // Returns the argument after the option, or an empty string.
 std::string valueOf(const std::vector<std::string> &arguments, const std::string &option);

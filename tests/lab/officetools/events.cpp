@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "officetools/events.h"
+
+#include "office/cluster.h"
+#include "office/guests.h"
+#include "office/zfs.h"
+
+#include <algorithm>
+
+namespace Lab::Office
+{
+namespace
+{
+const Words machineEvents{"bmc-cut",  "bmc-heal",    "bmc-obey",      "bmc-refuse", "boot",
+                          "cut",      "delay",       "hang",          "hang-sshd",  "heal",
+                          "kill",     "memory",      "power-cut",     "power-off",  "power-on",
+                          "shutdown", "switch-loss", "switch-return", "unhang",     "unhang-sshd"};
+
+// The host of the call is the NODE of the usage, or else the node of the guest.
+struct OfficeEvent {
+    const char *usage;
+    void (*apply)(const Invocation &call);
+};
+
+void addGuestDisk(const Invocation &call)
+{
+    GuestConfig &guest = call.host.guest(call.guest(1));
+    if (!guest.lock.empty())
+        return;
+    guest.disksGiB.push_back(8);
+    createVolumes(call.host, guest);
+}
+
+void destroyReplica(const Invocation &call)
+{
+    if (call.host.peer().memory().guests.contains(call.guest(1))) // the volumes are busy
+        return;
+    for (const std::string &volume : call.host.guest(call.guest(1)).volumes())
+        call.host.peer().local().pool.volumes.erase(volume);
+}
+
+void replacePoolDisk(const Invocation &call)
+{
+    call.host.local().pool.mirror = Mirror::Resilvering;
+    call.host.local().pool.replacedAt = call.host.now();
+}
+
+void clearFaults(const Invocation &call)
+{
+    NodeState &local = call.host.local();
+    local.pool.suspended = local.pool.full = local.upgradeFails = false;
+    local.failingStarts.clear();
+    call.host.state().failingStops.clear();
+}
+
+void setShutdownPolicy(const Invocation &call)
+{
+    using enum ShutdownPolicy;
+    for (const ShutdownPolicy policy : {Conditional, Freeze, Failover, Migrate}) {
+        if (call.at(1) == word(policy))
+            call.host.state().shared.policy = policy;
+    }
+}
+
+constexpr OfficeEvent officeEvents[]{
+    {"clear-faults NODE", clearFaults},
+    {"disk-fail NODE rpool",
+     [](const Invocation &call) { call.host.local().pool.mirror = Mirror::Degraded; }},
+    {"disk-replace NODE rpool", replacePoolDisk},
+    {"guest-add-disk ID", addGuestDisk},
+    {"guest-start-fails ID NODE",
+     [](const Invocation &call) { call.host.local().failingStarts.insert(call.guest(1)); }},
+    {"guest-stop ID", [](const Invocation &call) { killGuest(call.host, call.guest(1)); }},
+    {"pool-full NODE", [](const Invocation &call) { call.host.local().pool.full = true; }},
+    {"pool-suspend NODE", [](const Invocation &call) { call.host.local().pool.suspended = true; }},
+    {"replica-destroy ID", destroyReplica},
+    {"service-stop-fails ID",
+     [](const Invocation &call) { call.host.state().failingStops.insert(call.guest(1)); }},
+    {"shutdown-policy conditional|freeze|failover|migrate", setShutdownPolicy},
+    {"upgrade-fails NODE", [](const Invocation &call) { call.host.local().upgradeFails = true; }},
+};
+
+// Returns the node that the operands select, or 0 if they do not match the usage.
+int nodeOfOperands(const Invocation &call, const Words &usage)
+{
+    int node = 1;
+    for (std::size_t i = 1; i < usage.size() && node != 0; ++i) {
+        if (usage[i] == "NODE")
+            node = call.node(i);
+        else if (usage[i] == "ID")
+            node = call.guest(i) == 0 ? 0 : call.host.state().shared.guests.at(call.guest(i)).node;
+        else if (!has(splitAt(usage[i], '|'), call.at(i)))
+            node = 0;
+    }
+    return call.words.size() == usage.size() ? node : 0;
+}
+
+// Does not wait for the command to end.
+std::optional<std::string> typeCommand(const Invocation &call)
+{
+    if (call.node(1) == 0 || !call.host.world().node(call.node(1)).running())
+        return call.at(1) + " is not a running node";
+    const Answer answer
+        = runCommand(call.host.cluster(), call.at(1), {call.words.begin() + 2, call.words.end()});
+    return answer.exit == 0 ? std::nullopt
+                            : std::optional(answer.err.substr(0, answer.err.find('\n')));
+}
+} // namespace
+
+std::optional<std::string> applyEvent(Cluster &cluster, Words words)
+{
+    const Invocation call{cluster.host(1), words};
+    if (call.at(0) == "on")
+        return typeCommand(call);
+    if (has(machineEvents, call.at(0))) {
+        std::ranges::replace(words, std::string("sync"), std::string("drbd")); // the same cable
+        return cluster.simulation().apply(words);
+    }
+    for (const OfficeEvent &event : officeEvents) {
+        const Words usage = splitAt(event.usage, ' ');
+        if (usage.front() != call.at(0))
+            continue;
+        const int node = nodeOfOperands(call, usage);
+        if (node == 0)
+            return std::string("usage: ") + event.usage;
+        event.apply({cluster.host(node), words});
+        return std::nullopt;
+    }
+    return "the Office cluster has no such event: " + call.at(0);
+}
+
+Words eventUsages()
+{
+    Words usages{"on NODE COMMAND..."};
+    for (const OfficeEvent &event : officeEvents)
+        usages.emplace_back(event.usage);
+    return usages;
+}
+} // namespace Lab::Office
