@@ -12,9 +12,10 @@ namespace Core
 namespace
 {
 // POSIX syntax only, tested on dash, bash and busybox. No here-documents: bash writes them to /tmp,
-// and the probes must work on a full disk.
+// and the probes must work on a full disk. A training node sets BINOME_FIXED_PATH, because the
+// system folders are those of the workstation.
 constexpr auto prologue = R"(LC_ALL=C; export LC_ALL; unset LANGUAGE
-PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin; export PATH
+[ "$BINOME_FIXED_PATH" ] || PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin; export PATH
 n='
 '
 )";

@@ -9,7 +9,7 @@ stopped_list=$pve/binome-stopped-guests
 # The file holds the task's UPID, whose third field is the process in hexadecimal.
 backup_is_running() {
   backup=$(cut -s -d : -f 3 "$BINOME_ROOT/var/run/vzdump.pid" 2>/dev/null)
-  [ -n "$backup" ] && [ -d "/proc/$((0x$backup))" ]
+  [ -n "$backup" ] && [ -d "$BINOME_ROOT/proc/$((0x$backup))" ]
 }
 
 # A guest cannot be shut down during its backup. A queued job begins when the running one ends.

@@ -24,6 +24,7 @@ constexpr auto abortGracePeriod
 // Wraps every command. The arguments are passed as "$@", so nothing is quoted twice.
 const QString commandWrapperScript
     = QStringLiteral("LC_ALL=C; export LC_ALL; unset LANGUAGE; "
+                     "[ \"$BINOME_FIXED_PATH\" ] || "
                      "PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin; "
                      "export PATH; umask go-w; exec \"$@\"");
 

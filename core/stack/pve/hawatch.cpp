@@ -102,7 +102,9 @@ Message lockWaitText(const PveHaService &move, const QString &reason, const Clus
 class HaWatch
 {
 public:
-    explicit HaWatch(HaGoal goal) : m_goal(std::move(goal)) { }
+    HaWatch(HaGoal goal, const Shell &shell) : m_goal(std::move(goal)), m_begun(shell.clock().now())
+    {
+    }
 
     void begin(Shell &shell); // before the command is sent
     // Fails with CommandFailed if the manager gave up. Any other error means that the end state was
@@ -124,7 +126,7 @@ private:
     Message awaitedLockText(Shell &shell, const Failure &failure) const;
 
     HaGoal m_goal;
-    std::chrono::steady_clock::time_point m_begun = std::chrono::steady_clock::now();
+    QDateTime m_begun;
     QHash<ServiceName, PveHaService> m_moves; // as last seen while moving
     QHash<ServiceName, qsizetype> m_failedStarts; // at the first poll
     QList<QDateTime> m_quietRounds; // manager rounds with no work on the goal
@@ -269,7 +271,7 @@ tl::unexpected<Error> HaWatch::failureWithReason(Shell &shell, const Failure &fa
     if (reason.isEmpty())
         reason = recentHaWarnings(
             shell,
-            std::chrono::ceil<std::chrono::seconds>(std::chrono::steady_clock::now() - m_begun));
+            std::chrono::seconds(std::max<qint64>(m_begun.secsTo(shell.clock().now()), 0) + 1));
     if (reason.isEmpty())
         return Core::failure(ErrorKind::CommandFailed, failure.what);
     return Core::failure(ErrorKind::CommandFailed,
@@ -336,7 +338,7 @@ Step haCommandStep(const NodeName &on, Message title, const QStringList &args, c
     const auto result = std::make_shared<std::optional<Expected<void>>>();
     step.execute = [=, send = step.execute](Shell &shell) -> Expected<void> {
         result->reset();
-        HaWatch watch(goal);
+        HaWatch watch(goal, shell);
         watch.begin(shell);
         if (Expected<void> sent = send(shell); !sent)
             return sent;
@@ -344,8 +346,9 @@ Step haCommandStep(const NodeName &on, Message title, const QStringList &args, c
         *result = seen;
         return !seen && seen.error().kind == ErrorKind::CommandFailed ? seen : Expected<void>();
     };
-    step.verify
-        = [=](Shell &shell) { return result->has_value() ? **result : HaWatch(goal).await(shell); };
+    step.verify = [=](Shell &shell) {
+        return result->has_value() ? **result : HaWatch(goal, shell).await(shell);
+    };
     return step;
 }
 
@@ -355,6 +358,6 @@ Step haWatchStep(Message title, const HaGoal &goal, std::chrono::seconds timeout
                       .preview = QStringLiteral("ha-manager status"),
                       .timeout = timeout,
                       .mayStopWatching = true},
-                     [goal](Shell &shell) { return HaWatch(goal).await(shell); });
+                     [goal](Shell &shell) { return HaWatch(goal, shell).await(shell); });
 }
 } // namespace Core

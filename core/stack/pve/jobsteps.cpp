@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto hasJobScript = R"(grep -xF "local: $1" /etc/pve/replication.cfg)";
+constexpr auto hasJobScript = R"(grep -xF "local: $1" "$BINOME_ROOT"/etc/pve/replication.cfg)";
 
 constexpr auto hasSnapshotsScript = R"sh(snapshots=$(zfsSnapshots) || exit
 job=$1; shift
@@ -69,7 +69,7 @@ Step deleteJobStep(const GuestJob &job)
         {{source, commandLine({u"pvesr"_s, u"delete"_s, job.id})}},
         {{source,
           visibleScript(
-              R"(test -e /etc/pve/.members && ! grep -xF "local: $1" /etc/pve/replication.cfg)",
+              R"(test -e "$BINOME_ROOT"/etc/pve/.members && ! grep -xF "local: $1" "$BINOME_ROOT"/etc/pve/replication.cfg)",
               {job.id}),
           Message::tr("The replication job %1 still exists.", {job.id})}});
 }

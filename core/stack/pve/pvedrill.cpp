@@ -10,6 +10,7 @@
 #include "core/action/steps/testedstep.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/replicationverdict.h"
 #include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/pve/guestlocks.h"
@@ -26,9 +27,16 @@ using namespace std::chrono_literals;
 namespace
 {
 // The timer removes the file if the drill ends before the node boots.
-constexpr auto holdRejoinScript
-    = R"sh(setsid sh -c 'sleep 600; rm -f "$0"' "$1" </dev/null >/dev/null 2>&1 &
+constexpr auto holdRejoinScript = R"sh(set -- "$BINOME_ROOT$1" "$2"
+setsid sh -c 'sleep 600; rm -f "$0"' "$1" </dev/null >/dev/null 2>&1 &
 mkdir -p "${1%/*}" && printf %s "$2" >"$1" && sync "$1" "${1%/*}")sh";
+
+Command commandOnRejoinHold(const QString &start)
+{
+    Command command = scriptCommand(start + uR"( "$BINOME_ROOT$1")"_s, {RejoinHold::path});
+    command.shownAs = start + u' ' + RejoinHold::path;
+    return command;
+}
 
 Step holdRejoinStep(const NodeName &node)
 {
@@ -41,7 +49,7 @@ Step holdRejoinStep(const NodeName &node)
                        "rejoins. To prevent this, delete %2",
                        {node.text(), RejoinHold::path})},
         {{node, visibleScript(holdRejoinScript, {RejoinHold::path, RejoinHold::unit})}},
-        {{node, commandLine({u"test"_s, u"-s"_s, RejoinHold::path}),
+        {{node, commandOnRejoinHold(u"test -s"_s),
           Message::tr("%1 was not changed.", {RejoinHold::path})}});
 }
 
@@ -49,8 +57,9 @@ Step holdRejoinStep(const NodeName &node)
 Command releaseRejoinCommand()
 {
     const Command start = startCorosyncCommand();
-    Command release = shellCommand(R"(rm -f "$1" && shift && "$@" && systemctl daemon-reload)",
-                                   QStringList{RejoinHold::path, start.program} + start.arguments);
+    Command release
+        = shellCommand(R"(rm -f "$BINOME_ROOT$1" && shift && "$@" && systemctl daemon-reload)",
+                       QStringList{RejoinHold::path, start.program} + start.arguments);
     release.shownAs
         = u"rm -f %1; %2; systemctl daemon-reload"_s.arg(RejoinHold::path, start.shownAs);
     release.timeout = start.timeout;
@@ -139,7 +148,7 @@ DrillMethod pveDrillMethod(ActionPlan &plan, const Verb &verb, const ClusterSnap
     method.statusCommand = u"ha-manager status"_s;
     method.hold = DrillHold{.set = holdRejoinStep(node),
                             .release = releaseRejoinStep(node),
-                            .withdraw = commandLine({u"rm"_s, u"-f"_s, RejoinHold::path})};
+                            .withdraw = commandOnRejoinHold(u"rm -f"_s)};
     QList<GuestView> replicated;
     for (const GuestView &guest : guests) {
         if (!guest.highlyAvailable) {

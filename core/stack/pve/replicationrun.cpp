@@ -18,13 +18,13 @@ constexpr auto jobPollInterval = 2s;
 constexpr auto jobInactivityTimeout = 5min; // the scheduler wakes once a minute
 
 // Fails on the node that does not have the guest.
-constexpr auto jobStateScript = R"sh(ls /etc/pve/local/*/"$1.conf" >/dev/null || exit
-cat /var/lib/pve-manager/pve-replication-state.json 2>/dev/null || echo '{}')sh";
+constexpr auto jobStateScript = R"sh(ls "$BINOME_ROOT"/etc/pve/local/*/"$1.conf" >/dev/null || exit
+cat "$BINOME_ROOT"/var/lib/pve-manager/pve-replication-state.json 2>/dev/null || echo '{}')sh";
 
 // The state file keeps the process ID of a run that a crash interrupted.
 constexpr auto jobProcessScript = R"sh(for pid in $(grep -o '"pid":"\?[0-9]*' \
- /var/lib/pve-manager/pve-replication-state.json | tr -cd '0-9\n'); do
- [ -d "/proc/$pid" ] && exit 0
+ "$BINOME_ROOT"/var/lib/pve-manager/pve-replication-state.json | tr -cd '0-9\n'); do
+ [ -d "$BINOME_ROOT/proc/$pid" ] && exit 0
 done
 exit 1)sh";
 

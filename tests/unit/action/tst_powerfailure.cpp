@@ -63,9 +63,8 @@ public:
         write(u"/etc/pve/ha/manager_status"_s, R"({"ct:200":{"state":"stopped"}})");
         write(u"/etc/pve/lxc/200.conf"_s, "lock: backup\n");
         write(u"/etc/pve/binome-stopped-guests"_s, "ct:200\n");
-        write(u"/var/run/vzdump.pid"_s,
-              "UPID:n1:" + QByteArray::number(QCoreApplication::applicationPid(), 16)
-                  + ":0:0:vzdump::");
+        write(u"/var/run/vzdump.pid"_s, "UPID:n1:000000FF:0:0:vzdump::");
+        write(u"/proc/255/comm"_s, "vzdump");
         const QByteArray record = R"(cd "$BINOME_ROOT" && echo "${0##*/} $*" >>calls)";
         for (const char *name : {"shutdown", "poweroff", "pct", "lxc-stop", "ha-manager", "sync"})
             command(QString::fromLatin1(name), record);
