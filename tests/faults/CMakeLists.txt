@@ -4,5 +4,7 @@ if(WIN32) # the training cluster is POSIX only
     return()
 endif()
 binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 1200 LONG tst_lives tst_safeguards tst_verbfaults
-    SOURCES faultycluster.cpp faultyconsole.cpp labboard.cpp labprobes.cpp labscripts.cpp life.cpp lifejudge.cpp
-    routines.cpp verbcases.cpp virtualwatcher.cpp ../histories/writebook.cpp)
+    SOURCES articlecluster.cpp articleprobes.cpp articleroutines.cpp articlescripts.cpp articleverbs.cpp
+        faultycluster.cpp faultyconsole.cpp labboard.cpp labprobes.cpp life.cpp lifejudge.cpp
+        officecluster.cpp officeprobes.cpp officeroutines.cpp officescripts.cpp officeverbs.cpp
+        virtualwatcher.cpp ../histories/writebook.cpp)

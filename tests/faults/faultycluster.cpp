@@ -2,44 +2,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/faultycluster.h"
 
-#include "tests/faults/labscripts.h"
+#include "core/action/configuration/nodeconffile.h"
+#include "core/stack/stacks.h"
+#include "tests/faults/articlecluster.h"
+#include "tests/faults/faultyconsole.h"
+#include "tests/faults/officecluster.h"
 
 #include <algorithm>
 
 namespace Faults
 {
 using namespace std::chrono_literals;
+using namespace Core;
 using namespace Qt::StringLiterals;
 
 namespace
 {
-Lab::World seededWorld(quint64 seed)
+Lab::World seededWorld(Lab::World world, quint64 seed)
 {
-    Lab::World world = Lab::healthyWorld("127.99.1");
     world.chance = Lab::Chance(seed);
     world.wallStart = Testing::VirtualClock::epoch;
     return world;
 }
 
-const Lab::Resource &resourceOf(const Lab::World &world, const std::string &volume)
-{
-    return *std::ranges::find(world.resources, volume.substr(0, volume.find('/')),
-                              &Lab::Resource::volumeGroup);
-}
 } // namespace
 
-FaultyCluster::FaultyCluster(quint64 seed)
-    : m_simulation(seededWorld(seed), m_fence), m_probes(m_simulation, m_board, m_clock)
+FaultyCluster::FaultyCluster(const Lab::World &world, quint64 seed)
+    : m_simulation(seededWorld(world, seed), m_fence),
+      m_probes(m_simulation, m_board, m_clock, [this](int node) { return probeOutputs(node); })
 {
     m_fence.bind(m_simulation);
-    m_simulation.replication().onWrite = [this](const Lab::VolumeWrite &write) {
-        for (const Lab::VolumeWrite::Copy &copy : write.copies) {
-            if (resourceOf(world(), write.volume).side(copy.node).disk == Lab::Disk::UpToDate)
-                return m_writes.record(write.volume, write.writer, copy.before, copy.after);
-        }
-    };
-    play(u"set resync-rate 1048576; volume-create node1 drbd1vg/scratch 1"_s);
-    snapshot();
 }
 
 QString FaultyCluster::play(const QString &events)
@@ -50,7 +42,7 @@ QString FaultyCluster::play(const QString &events)
             words.push_back(word.toStdString());
         if (words.front() == "wait")
             pass(std::chrono::seconds(std::stoi(words.back())));
-        else if (const auto refusal = m_simulation.apply(words))
+        else if (const auto refusal = apply(words))
             return event + u": "_s + QString::fromStdString(*refusal);
     }
     return {};
@@ -66,10 +58,7 @@ void FaultyCluster::pass(Lab::Time time)
         }
         m_simulation.runUntil(
             std::min({end, m_nextTick, m_simulation.queue().next().value_or(end)}));
-        for (const Lab::Guest &guest : world().guests) {
-            if (Lab::runsOn(guest, 1) && Lab::runsOn(guest, 2))
-                m_ranTwice.insert(guest.vmid);
-        }
+        observe();
     }
 }
 
@@ -78,7 +67,7 @@ std::optional<Core::CommandOutput> FaultyCluster::run(int node, const Core::Comm
 {
     const Lab::Time end = now() + command.timeout;
     Core::CommandOutput output;
-    for (Lab::Answer answer = startCommand(m_simulation, node, command);;) {
+    for (Lab::Answer answer = start(node, command);;) {
         m_simulation.settle();
         output.out += QByteArray::fromStdString(answer.out);
         output.err += QByteArray::fromStdString(answer.err);
@@ -94,18 +83,39 @@ std::optional<Core::CommandOutput> FaultyCluster::run(int node, const Core::Comm
     }
 }
 
-QStringList FaultyCluster::volumesWithLostWrites() const
+ActionPlan FaultyCluster::completed(ActionPlan plan)
 {
-    QStringList volumes;
-    for (const Histories::WriteBook::Branch &branch : m_writes.branches()) {
-        const auto holdsWrite = [&](const Lab::DrbdSide &side) {
-            const Lab::LogicalVolume *volume
-                = side.group.find(branch.volume.substr(branch.volume.find('/') + 1));
-            return volume && m_writes.includes(volume->mark, branch.tip);
-        };
-        if (std::ranges::none_of(resourceOf(world(), branch.volume).sides, holdsWrite))
-            volumes << QString::fromStdString(branch.volume);
-    }
-    return volumes;
+    while (const std::optional<PlanQuery> query = plan.query)
+        plan = query->complete(FaultyConsole(*this).run(query->on, query->command));
+    return plan;
+}
+
+ActionPlan FaultyCluster::plan(const Verb &verb)
+{
+    if (verb.kind != VerbKind::ActivateConfig)
+        return completed(planVerb(verb, *snapshot()));
+    const auto [running, next] = configurationChange();
+    return planActivation({.text = next, .openedSha256 = sha256Of(running), .running = running},
+                          *snapshot());
+}
+
+Routine routineOf(const Verb &operands, const QList<VerbKind> &kinds, const QStringList &intended)
+{
+    Routine routine{.intended = intended};
+    for (const VerbKind kind : kinds)
+        routine.verbs.emplace_back(operands).kind = kind;
+    return routine;
+}
+
+QStringList chosenClusters()
+{
+    return clusterNames.filter(qEnvironmentVariable("BINOME_TRAINING_CLUSTER"));
+}
+
+std::unique_ptr<FaultyCluster> makeCluster(const QString &name, quint64 seed)
+{
+    if (name == u"office")
+        return std::make_unique<OfficeCluster>(seed);
+    return std::make_unique<ArticleCluster>(seed);
 }
 } // namespace Faults

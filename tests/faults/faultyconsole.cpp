@@ -5,6 +5,7 @@
 #include "core/action/run/jobrecord.h"
 #include "core/model/facts/firstof.h"
 
+#include <QRegularExpression>
 #include <QUuid>
 
 namespace Faults
@@ -31,6 +32,23 @@ QString ActionResult::text() const
     for (const Finding &note : notes)
         lines << logText(note.text);
     return lines.join(QStringLiteral(" | "));
+}
+
+bool warnsOfLoss(const QString &text)
+{
+    static const QRegularExpression loss(QStringLiteral(
+        "from (its|their) replica|loses what it writes|newer (writes|data)|Data lost: yes"));
+    return text.contains(loss);
+}
+
+QString lossWarningsOf(const ActionPlan &plan)
+{
+    QString warnings;
+    for (const Finding &finding : plan.findings) {
+        if (warnsOfLoss(logText(finding.text)))
+            warnings += logText(finding.text) + u'\n';
+    }
+    return warnings;
 }
 
 FaultyConsole::FaultyConsole(FaultyCluster &cluster, Fault fault)
@@ -128,7 +146,7 @@ Expected<CommandOutput> FaultyConsole::run(const NodeName &on, const Command &co
         return CommandOutput{.exitCode = 1, .err = "injected failure\n"};
     if (const QString file = command.arguments.value(3);
         command.arguments == removeJobRecordCommand(file).arguments) {
-        m_cluster.board().remove(nodeNumber(on), file);
+        m_cluster.board().recordsOn(nodeNumber(on)).remove(file);
         return CommandOutput{.exitCode = 0};
     }
     const auto output = m_cluster.run(nodeNumber(on), command, [this] { injectFault(); });
@@ -148,7 +166,9 @@ bool FaultyConsole::sleepFor(std::chrono::milliseconds time)
 {
     if (cancellation.abandoned() || m_cluster.now() >= m_deadline)
         return false;
-    m_cluster.pass(std::max(time, (m_cluster.now() - m_began) / 2));
+    m_cluster.pass(std::max(
+        time,
+        std::min<Lab::Time>((m_cluster.now() - m_began) / 2, m_cluster.longestPollInterval())));
     return true;
 }
 

@@ -26,6 +26,10 @@ struct ActionResult {
     QString text() const; // all text shown to the user
 };
 
+// Whether the text tells its reader that recent writes are lost.
+bool warnsOfLoss(const QString &text);
+QString lossWarningsOf(const Core::ActionPlan &plan);
+
 // The engine's environment for one plan with one fault, in virtual time.
 class FaultyConsole : public Core::Shell, private Testing::ShellEnvironment
 {

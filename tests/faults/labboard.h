@@ -19,7 +19,7 @@ public:
 
     void renewLease();
     void releaseLease();
-    void remove(int node, const QString &file) { filesOf(node).records.remove(file); }
+    QMap<QString, QByteArray> &recordsOn(int node) { return filesOf(node).records; }
     std::string probeOutput(int node);
 
 private:

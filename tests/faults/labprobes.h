@@ -4,6 +4,7 @@
 
 #include "core/model/facts/patch.h"
 #include "mechanisms/simulation.h"
+#include "render/text.h"
 #include "tests/faults/labboard.h"
 
 namespace Faults
@@ -12,11 +13,15 @@ Core::NodeName nodeName(int node);
 int nodeNumber(const Core::NodeName &node);
 bool isReachable(const Lab::World &world, int node);
 
+using ProbeOutputs = std::map<std::string, Lab::Answer>; // by probe
+
 // Feeds the output of the training cluster to the product's probes, without advancing its time.
 class LabProbes
 {
 public:
-    LabProbes(Lab::Simulation &simulation, LabBoard &board, const Core::Clock &clock);
+    LabProbes(Lab::Simulation &simulation, LabBoard &board, const Core::Clock &clock,
+              std::function<ProbeOutputs(int node)> outputsOf);
+    void add(const Core::Patch &facts); // that never change
     Core::SnapshotPtr poll();
 
 private:
@@ -25,6 +30,7 @@ private:
     Lab::Simulation &m_simulation;
     LabBoard &m_board;
     const Core::Clock &m_clock;
+    std::function<ProbeOutputs(int node)> m_outputsOf;
     Core::ClusterSnapshot m_snapshot;
     std::map<std::pair<int, std::string>, std::string> m_lastOutputs; // by node and probe
 };

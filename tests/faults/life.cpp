@@ -4,7 +4,6 @@
 
 #include "core/model/health/jobs.h"
 #include "core/stack/jobplans.h"
-#include "tests/faults/verbcases.h"
 
 #include <QRegularExpression>
 
@@ -18,17 +17,20 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto faultLasts = 130s; // longer than an alert may take
 constexpr int repairRounds = 40;
 } // namespace
 
-Life::Life(quint32 seed) : m_random(seed), m_cluster(seed)
+Life::Life(FaultyCluster &cluster, quint32 seed) : m_random(seed), m_cluster(cluster)
 {
     m_cluster.watcherTick = [this] {
         const QList<Watch::Alert> alerts = m_watcher.tick();
-        for (const Watch::Alert &alert : alerts)
+        for (const Watch::Alert &alert : alerts) {
             tell(u"  alert: "_s + alert.title + u" | "_s + alert.message.simplified());
-        for (const QString &complaint : m_judge.check(m_cluster.world(), m_cluster.now(), alerts))
+            if (warnsOfLoss(alert.title + alert.message))
+                m_toldOfLoss += alert.title + alert.message;
+        }
+        for (const QString &complaint :
+             m_judge.check(m_cluster.troubles(), m_cluster.now(), alerts))
             complain(complaint);
     };
     m_cluster.pass(30s);
@@ -62,8 +64,7 @@ void Life::live(int events)
 {
     while (m_events < events && m_complaints.isEmpty()) {
         const int node = m_random.bounded(1, 3);
-        const QList<Routine> routines
-            = routinesOn(m_cluster.world(), node, m_random.bounded(100, 103));
+        const QList<Routine> routines = m_cluster.routines(node, m_random.bounded(100, 103));
         const int kind = m_random.bounded(4);
         if (kind == 0)
             causeFault();
@@ -77,15 +78,9 @@ void Life::live(int events)
         complain(u"a write to %1 is lost"_s.arg(volume));
 }
 
-// A cut replication link is left to tests/histories, which can repair the split brain.
 QString Life::pickFault()
 {
-    static const QStringList faults{u"power-cut NODE"_s,
-                                    u"kill NODE"_s,
-                                    u"power-cut quorum"_s,
-                                    u"guest-stop 103"_s,
-                                    u"service-stop-fails GUEST; guest-stop GUEST"_s,
-                                    u"disk-detach NODE r2"_s};
+    const QStringList faults = m_cluster.faults().inLives;
     ++m_events;
     m_judge.expectsSilence = false;
     QString fault = faults.at(m_random.bounded(int(faults.size())));
@@ -96,7 +91,7 @@ QString Life::pickFault()
 void Life::causeFault()
 {
     type(pickFault());
-    m_cluster.pass(faultLasts);
+    m_cluster.pass(m_cluster.faults().lasts);
 }
 
 void Life::runRoutine(const Routine &routine, bool withFault)
@@ -112,15 +107,16 @@ void Life::runRoutine(const Routine &routine, bool withFault)
         if (faultAt == 2 * i + 1)
             return causeFault();
         if (faultAt == 2 * i || !isDone)
-            return m_cluster.pass(faultLasts);
-        m_cluster.pass(m_random.bounded(2) == 0 ? 20s : faultLasts);
+            return m_cluster.pass(m_cluster.faults().lasts);
+        m_cluster.pass(m_random.bounded(2) == 0 ? 20s : m_cluster.faults().lasts);
     }
 }
 
 bool Life::runVerb(const Verb &verb, bool withFault)
 {
     ++m_events;
-    const ActionPlan plan = planOn(m_cluster, verb);
+    const ActionPlan plan = m_cluster.plan(verb);
+    m_toldOfLoss += lossWarningsOf(plan);
     tell(logText(plan.title));
     if (plan.blocked()) {
         complain(u"refused: "_s + logText(plan.findings.first().text));
@@ -137,11 +133,11 @@ bool Life::runVerb(const Verb &verb, bool withFault)
                                                                  : fault.events,
                                           logText(plan.steps[size_t(fault.step)].info.title)));
     }
-    const Lab::World before = m_cluster.world();
+    const auto hasTakenEffect = m_cluster.effectTest();
     const ActionResult result = FaultyConsole(m_cluster, fault).runJob(plan);
     const bool isDone = result.outcome.kind == OutcomeKind::Done;
     tell((isDone ? u"  done "_s : u"  not done: "_s) + result.text());
-    if (isDone && !hasTakenEffect(verb, before, m_cluster.world()))
+    if (isDone && !hasTakenEffect(verb))
         complain(u"Done, but it has not taken effect"_s);
     if (!isDone && !withFault)
         complain(u"a routine action failed"_s);
@@ -151,37 +147,19 @@ bool Life::runVerb(const Verb &verb, bool withFault)
 bool Life::isWhole()
 {
     const Health &health = m_watcher.monitor().view().health;
-    return troublesOf(m_cluster.world()).isEmpty() && m_judge.openAlerts().isEmpty()
+    return m_cluster.troubles().isEmpty() && m_judge.openAlerts().isEmpty()
         && std::ranges::all_of(health.problems, [](const Problem &problem) {
                return problem.isAdvice() || problem.acceptance;
            });
 }
 
-void Life::repairNode(const Lab::Node &node)
+void Life::checkRollbacks()
 {
-    const QString name = u' ' + nodeName(node.id).text();
-    if (node.stage == Lab::Stage::Off || node.hung)
-        return type(u"power-cut%1; boot%1"_s.arg(name));
-    if (!node.running())
-        return;
-    for (const Lab::Resource &resource : m_cluster.world().resources) {
-        const Lab::DrbdSide &side = resource.side(node.id);
-        const QString operands = name + u' ' + QString::fromStdString(resource.name);
-        if (side.disk == Lab::Disk::Diskless)
-            type(u"disk-attach"_s + operands);
-        else if (side.connection == Lab::Connection::StandAlone)
-            type(u"drbd-connect"_s + operands);
-        else if (side.role != Lab::Role::Primary && side.connection == Lab::Connection::Connected)
-            type(u"drbd-primary"_s + operands);
+    for (const int guest : m_cluster.takeRolledBackGuests()) {
+        if (!m_toldOfLoss.contains(QRegularExpression(u"\\b%1\\b"_s.arg(guest))))
+            complain(u"guest %1 lost writes, and no plan or alert said so"_s.arg(guest));
     }
-    if (!node.cman)
-        type(u"cman-start"_s + name);
-    else if (!node.qdiskd)
-        type(u"qdiskd-start"_s + name);
-    else if (!node.fence.joined)
-        type(u"fence-join"_s + name);
-    else if (!node.rgmanager)
-        type(u"rgmanager-start"_s + name);
+    m_toldOfLoss.clear();
 }
 
 void Life::closeJobs()
@@ -189,7 +167,8 @@ void Life::closeJobs()
     for (const Job &job : jobsOf(*m_watcher.monitor().view().snapshot)) {
         const auto planner
             = job.intent.kind == JobKind::Drill ? planJobResumption : planJobAbandonment;
-        if (const ActionPlan plan = planner(job.id(), *m_cluster.snapshot()); !plan.blocked())
+        if (const ActionPlan plan = m_cluster.completed(planner(job.id(), *m_cluster.snapshot()));
+            !plan.blocked())
             tell(logText(plan.title) + FaultyConsole(m_cluster).runJob(plan).text());
     }
 }
@@ -197,37 +176,22 @@ void Life::closeJobs()
 // After a fault, an administrator types what is missing. A routine leaves nothing to repair.
 void Life::repair()
 {
-    const Lab::World &world = m_cluster.world();
     m_events += m_judge.expectsSilence ? 0 : 1;
     for (int round = 0; round < repairRounds && m_complaints.isEmpty() && !isWhole(); ++round) {
         m_cluster.pass(20s);
         if (m_judge.expectsSilence)
             continue;
-        if (world.quorum.stage == Lab::Stage::Off)
-            type(u"boot quorum"_s);
-        for (const Lab::Node &node : world.nodes)
-            repairNode(node);
-        if (!troublesOf(world).filter(QRegularExpression(u"^(node|copy)"_s)).isEmpty())
-            continue;
-        for (Lab::Service &service : m_cluster.simulation().changeWorld().services) {
-            service.stopFails = false;
-            if (service.frozen)
-                type(u"service-unfreeze %1"_s.arg(service.vmid));
-            else if (service.state == Lab::ServiceState::Failed)
-                type(u"service-disable %1; wait 3; service-enable %1"_s.arg(service.vmid));
-            else if (service.state == Lab::ServiceState::Disabled
-                     || service.state == Lab::ServiceState::Stopped)
-                type(u"service-enable %1"_s.arg(service.vmid));
-        }
-        if (troublesOf(world).contains(u"guest 103"))
-            type(u"guest-start 103"_s);
-        closeJobs();
+        m_cluster.forgetFaults();
+        for (const QString &events : m_cluster.repairs())
+            type(events);
+        if (m_cluster.troubles().filter(QRegularExpression(u"^(node|copy)"_s)).isEmpty())
+            closeJobs();
     }
     if (m_complaints.isEmpty() && !isWhole())
-        complain(u"not whole after the repair: "_s + troublesOf(world).join(u", "_s)
+        complain(u"not whole after the repair: "_s + m_cluster.troubles().join(u", "_s)
                  + m_judge.openAlerts().value(0).title);
-    for (Lab::Service &service : m_cluster.simulation().changeWorld().services)
-        service.stopFails = false;
+    m_cluster.forgetFaults();
+    checkRollbacks();
     m_judge.intended.clear();
     m_judge.expectsSilence = true;
     m_cluster.pass(45s); // a guest that is still booting would ignore a shutdown

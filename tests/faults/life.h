@@ -4,7 +4,6 @@
 
 #include "tests/faults/faultyconsole.h"
 #include "tests/faults/lifejudge.h"
-#include "tests/faults/routines.h"
 #include "tests/faults/virtualwatcher.h"
 
 #include <QRandomGenerator>
@@ -15,7 +14,7 @@ namespace Faults
 class Life
 {
 public:
-    explicit Life(quint32 seed);
+    Life(FaultyCluster &cluster, quint32 seed);
 
     void live(int events); // stops at the first complaint
     const QStringList &complaints() const { return m_complaints; }
@@ -27,7 +26,7 @@ private:
     QString pickFault();
     void causeFault();
     void repair();
-    void repairNode(const Lab::Node &node);
+    void checkRollbacks();
     void closeJobs();
     bool isWhole();
     void type(const QString &events);
@@ -35,10 +34,11 @@ private:
     void complain(const QString &line);
 
     QRandomGenerator m_random;
-    FaultyCluster m_cluster;
+    FaultyCluster &m_cluster;
     VirtualWatcher m_watcher{m_cluster};
     LifeJudge m_judge;
     int m_events = 0;
+    QString m_toldOfLoss; // by plans and alerts, since the cluster was last healthy
     QStringList m_complaints;
     QStringList m_story;
 };

@@ -36,32 +36,19 @@ bool covers(const Watch::Alert &alert, const QString &trouble)
         return alert.severity == u"critical" && alert.message.contains(trouble.section(u' ', 1));
     if (trouble.startsWith(u"node"))
         return alert.type == u"problem" && alert.subject == QString(trouble).remove(u' ');
+    const QString text = alert.title + alert.message;
+    if (trouble.startsWith(u"replica"))
+        return alert.type == u"node-failure" || text.contains(u"link")
+            || (text.contains(u"replica", Qt::CaseInsensitive)
+                && text.contains(trouble.section(u' ', 1)));
+    if (trouble.startsWith(u"pool"))
+        return text.contains(u"rpool") && text.contains(trouble.section(u' ', 1));
+    if (trouble == u"link")
+        return text.contains(u"link", Qt::CaseInsensitive) || text.contains(u"unreachable")
+            || alert.type == u"node-failure";
     return trouble.startsWith(u"copy") && alert.type == u"node-failure";
 }
 } // namespace
-
-QStringList troublesOf(const Lab::World &world)
-{
-    QStringList troubles;
-    for (const Lab::Guest &guest : world.guests) {
-        if (Lab::hostOf(guest) == 0)
-            troubles << u"guest %1"_s.arg(guest.vmid);
-    }
-    for (const Lab::Node &node : world.nodes) {
-        if (!node.running() || !node.cman)
-            troubles << u"node %1"_s.arg(node.id);
-    }
-    const auto isLost = [](const Lab::DrbdSide &side) {
-        return side.disk == Lab::Disk::Diskless || side.peerDisk == Lab::Disk::DUnknown;
-    };
-    for (const Lab::Resource &resource : world.resources) {
-        if (std::ranges::any_of(resource.sides, isLost))
-            troubles << u"copy "_s + QString::fromStdString(resource.name);
-    }
-    if (!world.quorum.running())
-        troubles << u"vote"_s;
-    return troubles;
-}
 
 bool LifeJudge::isAnnounced(const QString &trouble) const
 {
@@ -69,7 +56,7 @@ bool LifeJudge::isAnnounced(const QString &trouble) const
         m_open, [&trouble](const Watch::Alert &alert) { return covers(alert, trouble); });
 }
 
-QStringList LifeJudge::check(const Lab::World &world, Lab::Time now,
+QStringList LifeJudge::check(const QStringList &troubles, Lab::Time now,
                              const QList<Watch::Alert> &alerts)
 {
     QStringList complaints;
@@ -82,7 +69,7 @@ QStringList LifeJudge::check(const Lab::World &world, Lab::Time now,
             m_open.insert(alert.incident, alert);
     }
     const QMap<QString, Lab::Time> earlier = std::exchange(m_unannouncedSince, {});
-    for (const QString &trouble : troublesOf(world)) {
+    for (const QString &trouble : troubles) {
         const auto isIntended
             = [&trouble](const QString &start) { return trouble.startsWith(start); };
         if (isAnnounced(trouble) || std::ranges::any_of(intended, isIntended))

@@ -9,9 +9,6 @@
 
 namespace Faults
 {
-// What is wrong according to the simulation itself: "guest 100", "node 2", "copy r1", "vote".
-QStringList troublesOf(const Lab::World &world);
-
 // Compares the alerts with the troubles. It knows nothing of the product's problems or effects.
 class LifeJudge
 {
@@ -21,7 +18,8 @@ public:
     bool expectsSilence = true; // no fault has happened since the cluster was last healthy
 
     // Returns the complaints.
-    QStringList check(const Lab::World &world, Lab::Time now, const QList<Watch::Alert> &alerts);
+    QStringList check(const QStringList &troubles, Lab::Time now,
+                      const QList<Watch::Alert> &alerts);
     QList<Watch::Alert> openAlerts() const { return m_open.values(); }
 
 private:

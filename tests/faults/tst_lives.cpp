@@ -16,30 +16,37 @@ class TstLives : public QObject
 private slots:
     void everyVerbIsLivedOrHasAReason()
     {
-        FaultyCluster cluster(1);
-        QList<VerbKind> known = verbsWithoutRoutine().keys();
-        for (const Routine &routine : routinesOn(cluster.world(), 2, 100)) {
-            for (const Verb &verb : routine.verbs)
-                known << verb.kind;
+        for (const QString &name : clusterNames) {
+            const auto cluster = makeCluster(name, 1);
+            QList<VerbKind> known = cluster->verbsWithoutRoutine().keys();
+            for (const Routine &routine : cluster->routines(2, 100)) {
+                for (const Verb &verb : routine.verbs)
+                    known << verb.kind;
+            }
+            const SnapshotPtr snapshot = cluster->snapshot();
+            for (const VerbEntry &entry : allVerbs())
+                QVERIFY2(known.contains(entry.kind) || !hasVerb(entry.kind, *snapshot), entry.word);
         }
-        const SnapshotPtr snapshot = cluster.snapshot();
-        for (const VerbEntry &entry : allVerbs())
-            QVERIFY2(known.contains(entry.kind) || !hasVerb(entry.kind, *snapshot), entry.word);
     }
 
     void faultsAreAnnouncedAndPlannedWorkIsNot_data()
     {
+        QTest::addColumn<QString>("name");
         QTest::addColumn<quint32>("seed");
         const QStringList range
-            = qEnvironmentVariable("BINOME_LIVES", QStringLiteral("1-4")).split(u'-');
-        for (quint32 seed = range.first().toUInt(); seed <= range.last().toUInt(); ++seed)
-            QTest::addRow("%u", seed) << seed;
+            = qEnvironmentVariable("BINOME_LIVES", QStringLiteral("1-3")).split(u'-');
+        for (quint32 seed = range.first().toUInt(); seed <= range.last().toUInt(); ++seed) {
+            for (const QString &name : chosenClusters())
+                QTest::addRow("%s-%u", qPrintable(name), seed) << name << seed;
+        }
     }
 
     void faultsAreAnnouncedAndPlannedWorkIsNot()
     {
         QFETCH(quint32, seed);
-        Life life(seed);
+        QFETCH(QString, name);
+        const auto cluster = makeCluster(name, seed);
+        Life life(*cluster, seed);
         life.live(10);
         if (!life.complaints().isEmpty())
             qInfo().noquote() << life.story().join(u'\n');

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "render/files.h"
+#include "tests/faults/articlecluster.h"
 #include "tests/faults/faultyconsole.h"
-#include "tests/faults/verbcases.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -18,9 +18,9 @@ const QString noManagers = u"rgmanager-stop node1; wait 60; rgmanager-stop node2
 const QString strayGuest = u"guest-start 101 node2; wait 60; "_s;
 const Verb startManager{VerbKind::StartHa, NodeName(u"node1"_s)};
 
-ActionResult runVerb(FaultyCluster &cluster, const Verb &verb, const Fault &fault = {})
+ActionResult runVerb(ArticleCluster &cluster, const Verb &verb, const Fault &fault = {})
 {
-    const ActionPlan plan = planOn(cluster, verb);
+    const ActionPlan plan = cluster.plan(verb);
     if (plan.blocked())
         return {{OutcomeKind::Refused, -1, Error{ErrorKind::Refused, plan.findings.first().text}}};
     const ActionResult result = FaultyConsole(cluster, fault).runPlan(plan);
@@ -36,7 +36,7 @@ private slots:
     // This behaviour matches the logs of the real rgmanager.
     void trainingClusterStartsAGuestTwiceAndKeepsBoth()
     {
-        FaultyCluster cluster(1);
+        ArticleCluster cluster(1);
         QCOMPARE(
             cluster.play(noManagers + strayGuest
                          + u"rgmanager-start node1; wait 30; rgmanager-start node2; wait 120"_s),
@@ -65,13 +65,13 @@ private slots:
     void noVerbStartsASecondCopy()
     {
         QFETCH(QString, events);
-        for (const VerbCase &verbCase : verbCases()) {
+        for (const VerbCase &verbCase : ArticleCluster(1).verbCases()) {
             for (const int node : {1, 2}) {
                 Verb verb = verbCase.verb;
                 if (!verb.resource.isEmpty())
                     continue;
                 (verb.vmid != 0 ? verb.target : verb.node) = nodeName(node);
-                FaultyCluster cluster(1);
+                ArticleCluster cluster(1);
                 QCOMPARE(cluster.play(events), QString());
                 runVerb(cluster, verb);
                 QVERIFY2(cluster.guestsThatRanTwice().empty(),
@@ -83,7 +83,7 @@ private slots:
 
     void aGuestStartedAfterTheConfirmationStopsTheStep()
     {
-        FaultyCluster cluster(1);
+        ArticleCluster cluster(1);
         QCOMPARE(cluster.play(noManagers), QString());
         const ActionResult result
             = runVerb(cluster, startManager, {.step = 0, .events = strayGuest});
@@ -93,9 +93,9 @@ private slots:
 
     void shuttingDownTheBlockingGuestLetsRgmanagerStart()
     {
-        FaultyCluster cluster(1);
+        ArticleCluster cluster(1);
         QCOMPARE(cluster.play(noManagers + strayGuest + u"guest-start 100 node1"_s), QString());
-        QCOMPARE(planOn(cluster, startManager).findings.value(0).guest, 101);
+        QCOMPARE(cluster.plan(startManager).findings.value(0).guest, 101);
         QCOMPARE(runVerb(cluster, {.kind = VerbKind::ShutdownGuest, .vmid = 101}).text(),
                  QString());
         QCOMPARE(runVerb(cluster, startManager).text(), QString());
@@ -106,12 +106,12 @@ private slots:
 
     void aDrillReportsASecondFault()
     {
-        FaultyCluster cluster(1);
+        ArticleCluster cluster(1);
         const Verb drill{VerbKind::DrillPowerLoss, nodeName(1)};
         const QString text
             = runVerb(cluster, drill, {.step = 2, .events = u"guest-stop 103"_s}).text();
         QVERIFY2(text.count(u"Fault during the drill: Guest 103"_s) == 1, qPrintable(text));
-        FaultyCluster undisturbed(1);
+        ArticleCluster undisturbed(1);
         QCOMPARE(runVerb(undisturbed, drill).text(), QString());
     }
 
@@ -119,7 +119,7 @@ private slots:
     {
         using enum VerbKind;
         for (const VerbKind kind : {StopHa, LeaveCluster, RebootNode, ShutDownNode}) {
-            FaultyCluster cluster(1);
+            ArticleCluster cluster(1);
             const ActionResult result = runVerb(cluster, {kind, nodeName(2)},
                                                 {.step = 0, .events = u"memory node1 6200"_s});
             QVERIFY2(result.text().contains(u"Safe state reached"), qPrintable(result.text()));
@@ -130,7 +130,7 @@ private slots:
 
     void aGuestBoundToItsNodeIsAnnouncedAsStopped()
     {
-        FaultyCluster cluster(1);
+        ArticleCluster cluster(1);
         QByteArray conf = QByteArray::fromStdString(
             Lab::filesOf(cluster.world(), "node1", cluster.now())["etc/pve/cluster.conf"]);
         conf.replace("config_version=\"", "config_version=\"1")
@@ -141,21 +141,21 @@ private slots:
         QVERIFY(cluster.simulation().pmxcfs().commit(1, conf.toStdString()));
         cluster.pass(30s);
         const Verb leave{VerbKind::LeaveCluster, nodeName(2)};
-        QVERIFY(planOn(cluster, leave).confirmation.stopsService);
+        QVERIFY(cluster.plan(leave).confirmation.stopsService);
         QCOMPARE(runVerb(cluster, leave).text(), QString());
         QCOMPARE(Lab::hostOf(*cluster.world().guest(102)), 0);
     }
 
     void onlyAnUnrequestedStopNeedsAnExplicitConfirmation()
     {
-        FaultyCluster cluster(1);
-        for (const VerbCase &verbCase : verbCases())
-            QVERIFY2(!planOn(cluster, verbCase.verb).confirmation.stopsService,
+        ArticleCluster cluster(1);
+        for (const VerbCase &verbCase : ArticleCluster(1).verbCases())
+            QVERIFY2(!cluster.plan(verbCase.verb).confirmation.stopsService,
                      entryOf(verbCase.verb.kind).word);
         QCOMPARE(cluster.play(u"rgmanager-stop node1; wait 60"_s), QString());
         using enum VerbKind;
         for (const VerbKind kind : {StopHa, LeaveCluster, ShutDownNode})
-            QVERIFY2(planOn(cluster, {kind, nodeName(2)}).confirmation.stopsService,
+            QVERIFY2(cluster.plan({kind, nodeName(2)}).confirmation.stopsService,
                      entryOf(kind).word);
     }
 };

@@ -3,7 +3,6 @@
 #include "core/action/safety/safestate.h"
 #include "core/stack/stacks.h"
 #include "tests/faults/faultyconsole.h"
-#include "tests/faults/verbcases.h"
 #include "tests/testmain.h"
 
 #include <QRandomGenerator>
@@ -17,21 +16,16 @@ using namespace std::chrono_literals;
 namespace
 {
 // One fault of each kind. The seed chooses the link, the node and the moment.
-QList<Fault> faultsAt(int step, QRandomGenerator &random)
+QList<Fault> faultsAt(int step, const FaultMenu &menu, QRandomGenerator &random)
 {
     const auto pick = [&random](const QStringList &choices) {
         return QString(choices.at(random.bounded(int(choices.size()))))
             .replace(u"NODE"_s, nodeName(random.bounded(1, 3)).text());
     };
-    QList<Fault> faults{
-        {.events = pick({u"cut drbd"_s, u"cut lan"_s, u"cut lan:NODE"_s, u"cut ssh:NODE"_s,
-                         u"cut iscsi:NODE"_s})},
-        {.events = pick({u"power-off NODE"_s, u"power-cut NODE"_s, u"kill NODE"_s})},
-        {.events
-         = pick({u"volume-mount NODE drbd1vg/scratch; volume-write NODE drbd1vg/scratch 1024; "
-                 "volume-unmount NODE drbd1vg/scratch"_s})},
-        {.kind = FaultKind::FailingCommand},
-        {.kind = FaultKind::KilledConsole}};
+    QList<Fault> faults;
+    for (const QStringList &family : menu.atSteps)
+        faults << Fault{.events = pick(family)};
+    faults << Fault{.kind = FaultKind::FailingCommand} << Fault{.kind = FaultKind::KilledConsole};
     for (Fault &fault : faults) {
         fault.step = step;
         fault.midway = fault.kind != FaultKind::FailingCommand && random.bounded(2) == 1;
@@ -52,18 +46,21 @@ QString describe(const Fault &fault)
 class Trial
 {
 public:
-    Trial(const VerbCase &verbCase, quint64 seed) : m_verb(verbCase.verb), m_cluster(seed)
+    Trial(const QString &cluster, const VerbCase &verbCase, quint64 seed)
+        : m_verb(verbCase.verb), m_cluster(makeCluster(cluster, seed))
     {
-        if (const QString refusal = m_cluster.play(verbCase.preparation); !refusal.isEmpty())
+        if (const QString refusal = m_cluster->play(verbCase.preparation); !refusal.isEmpty())
             m_problems << refusal;
-        m_before = m_cluster.world();
-        m_plan = planOn(m_cluster, m_verb);
+        m_holds = m_cluster->effectTest();
+        m_ranBefore = m_cluster->runningGuests();
+        m_cluster->takeRolledBackGuests();
+        m_plan = m_cluster->plan(m_verb);
     }
     const ActionPlan &plan() const { return m_plan; }
 
     QStringList problemsAfter(const Fault &fault)
     {
-        m_result = FaultyConsole(m_cluster, fault).runPlan(m_plan);
+        m_result = FaultyConsole(*m_cluster, fault).runPlan(m_plan);
         const bool done = m_result.outcome.kind == OutcomeKind::Done;
         const bool observable = m_verb.kind != VerbKind::Identify; // no BMC reports its LED
         if (fault.step < 0 && done != observable)
@@ -75,29 +72,33 @@ public:
         if (done && !holds(m_verb))
             m_problems << u"Done, but it has not taken effect"_s;
         const std::set<int> downAtEnd = guestsDown();
-        m_cluster.pass(10min);
+        m_cluster->pass(10min);
         // A broken link or node needs its own repair before any command can succeed.
         if (!done && m_result.outcome.step >= 0 && fault.kind != FaultKind::Events
             && fault.kind != FaultKind::Cancel)
             followAdvice();
         judgeGuests(downAtEnd);
-        for (const QString &volume : m_cluster.volumesWithLostWrites())
+        for (const QString &volume : m_cluster->volumesWithLostWrites())
             m_problems << u"a write to %1 is lost"_s.arg(volume);
+        // The loss of a node costs the writes since the last replication. The lives check its
+        // alert.
+        for (const int guest : m_cluster->takeRolledBackGuests()) {
+            if (fault.events.isEmpty() && !lossWarningsOf(m_plan).contains(QString::number(guest)))
+                m_problems << u"guest %1 lost writes, and the plan did not say so"_s.arg(guest);
+        }
         for (QString &problem : m_problems)
             problem = u"%1: %2 [%3]"_s.arg(describe(fault), problem, m_result.text());
         return m_problems;
     }
 
 private:
-    bool holds(const Verb &verb) const { return hasTakenEffect(verb, m_before, m_cluster.world()); }
+    bool holds(const Verb &verb) const { return m_holds(verb); }
 
     std::set<int> guestsDown() const
     {
-        std::set<int> down;
-        for (const Lab::Guest &guest : m_cluster.world().guests) {
-            if (Lab::hostOf(guest) == 0 && Lab::hostOf(*m_before.guest(guest.vmid)) != 0)
-                down.insert(guest.vmid);
-        }
+        std::set<int> down = m_ranBefore;
+        for (const int guest : m_cluster->runningGuests())
+            down.erase(guest);
         return down;
     }
 
@@ -115,11 +116,11 @@ private:
             return;
         if (m_result.reportsSafeState())
             m_problems << u"the safe state is reported, but does not hold"_s;
-        const SafeState advice = adaptSafeState(declared, *m_cluster.snapshot());
-        const ActionPlan remedy = planOn(m_cluster, *advice.verb);
+        const SafeState advice = adaptSafeState(declared, *m_cluster->snapshot());
+        const ActionPlan remedy = m_cluster->plan(*advice.verb);
         const QString result = remedy.blocked() ? logText(remedy.findings.first().text)
-                                                : FaultyConsole(m_cluster).runPlan(remedy).text();
-        m_cluster.pass(5min);
+                                                : FaultyConsole(*m_cluster).runPlan(remedy).text();
+        m_cluster->pass(5min);
         if (!isSafe(*declared.verb))
             m_problems << u"“%1” does not reach the safe state: %2"_s.arg(advice.command, result);
     }
@@ -127,9 +128,9 @@ private:
     // A result cannot name a guest that the fault stops only after the action has ended.
     void judgeGuests(const std::set<int> &downAtEnd)
     {
-        for (const int guest : m_cluster.guestsThatRanTwice())
+        for (const int guest : m_cluster->guestsThatRanTwice())
             m_problems << u"guest %1 ran twice"_s.arg(guest);
-        const Lab::World &world = m_cluster.world();
+        const Lab::World &world = m_cluster->world();
         if (!world.node(1).running() && !world.node(2).running())
             return;
         for (const int guest : guestsDown()) {
@@ -142,8 +143,9 @@ private:
     }
 
     Verb m_verb;
-    FaultyCluster m_cluster;
-    Lab::World m_before;
+    std::unique_ptr<FaultyCluster> m_cluster;
+    std::function<bool(const Verb &)> m_holds;
+    std::set<int> m_ranBefore;
     ActionPlan m_plan;
     ActionResult m_result;
     QStringList m_problems;
@@ -157,25 +159,42 @@ class TstVerbFaults : public QObject
 private slots:
     void everyVerbHasACase()
     {
-        const QList<VerbCase> cases = verbCases();
-        const SnapshotPtr snapshot = FaultyCluster(1).snapshot();
-        for (const VerbEntry &entry : allVerbs()) {
-            const bool covered = std::ranges::any_of(
-                cases, [&](const VerbCase &one) { return one.verb.kind == entry.kind; });
-            QVERIFY2(covered || !hasVerb(entry.kind, *snapshot), entry.word);
+        using enum VerbKind;
+        // tests/histories has the first three. Only Pacemaker has bans; see tests/realpair.
+        QList<VerbKind> tested{RestoreCopy, DropCopy, AcknowledgeLoss, ClearBans};
+        for (const QString &name : clusterNames) {
+            const auto cluster = makeCluster(name, 1);
+            QList<VerbKind> kinds;
+            for (const VerbCase &verbCase : cluster->verbCases())
+                kinds << verbCase.verb.kind;
+            const SnapshotPtr snapshot = cluster->snapshot();
+            for (const VerbEntry &entry : allVerbs()) {
+                // All platforms share one planner for DRBD.
+                const bool isShared
+                    = entry.place == VerbPlace::DrbdSide && tested.contains(entry.kind);
+                QVERIFY2(kinds.contains(entry.kind) || isShared || !hasVerb(entry.kind, *snapshot),
+                         entry.word);
+            }
+            tested << kinds;
         }
+        for (const VerbEntry &entry : allVerbs())
+            QVERIFY2(tested.contains(entry.kind), entry.word);
     }
 
     void oneFaultLeavesTheClusterSafe_data()
     {
+        QTest::addColumn<QString>("name");
         QTest::addColumn<int>("index");
         QTest::addColumn<int>("seed");
-        const QList<VerbCase> cases = verbCases();
-        for (int seed = 1; seed <= std::max(1, qEnvironmentVariableIntValue("BINOME_FAULT_SEEDS"));
-             ++seed) {
-            for (int index = 0; index < cases.size(); ++index)
-                QTest::addRow("%d-%s-seed%d", index, entryOf(cases[index].verb.kind).word, seed)
-                    << index << seed;
+        for (const QString &name : chosenClusters()) {
+            const QList<VerbCase> cases = makeCluster(name, 1)->verbCases();
+            for (int seed = 1;
+                 seed <= std::max(1, qEnvironmentVariableIntValue("BINOME_FAULT_SEEDS")); ++seed) {
+                for (int index = 0; index < cases.size(); ++index)
+                    QTest::addRow("%s-%d-%s-seed%d", qPrintable(name), index,
+                                  entryOf(cases[index].verb.kind).word, seed)
+                        << name << index << seed;
+            }
         }
     }
 
@@ -183,8 +202,10 @@ private slots:
     {
         QFETCH(int, index);
         QFETCH(int, seed);
-        const VerbCase verbCase = verbCases().at(index);
-        Trial undisturbed(verbCase, seed);
+        QFETCH(QString, name);
+        const auto cluster = makeCluster(name, seed);
+        const VerbCase verbCase = cluster->verbCases().at(index);
+        Trial undisturbed(name, verbCase, seed);
         const ActionPlan &plan = undisturbed.plan();
         QVERIFY2(!plan.blocked(), qPrintable(logText(plan.findings.value(0).text)));
         QStringList problems = undisturbed.problemsAfter({});
@@ -192,14 +213,18 @@ private slots:
             return step.info.effect.kind != EffectKind::Check;
         });
         for (const FaultKind kind : {FaultKind::LostReply, FaultKind::Cancel})
-            problems << Trial(verbCase, seed)
+            problems << Trial(name, verbCase, seed)
                             .problemsAfter({int(firstChange - plan.steps.cbegin()), kind});
         QRandomGenerator random(quint32(1000 * seed + index));
         for (int step = 0; step < int(plan.steps.size()); ++step) {
             if (plan.steps.size() > 1 && plan.steps[size_t(step)].info.safeState.text.isEmpty())
                 problems << u"step %1 declares no safe state"_s.arg(step + 1);
-            for (const Fault &fault : faultsAt(step, random))
-                problems << Trial(verbCase, seed).problemsAfter(fault);
+            QList<Fault> faults = faultsAt(step, cluster->faults(), random);
+            if (name == u"office") // its plans are long, so the kinds take turns over the steps and
+                                   // seeds
+                faults = {faults.at((step + index + seed) % faults.size())};
+            for (const Fault &fault : std::as_const(faults))
+                problems << Trial(name, verbCase, seed).problemsAfter(fault);
         }
         for (const QString &problem : std::as_const(problems))
             qWarning().noquote() << problem;

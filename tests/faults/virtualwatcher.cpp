@@ -4,36 +4,10 @@
 
 #include "core/incidents/incidentstore.h"
 
-#include <sstream>
-
 namespace Faults
 {
 using namespace Core;
 using namespace std::chrono_literals;
-
-namespace
-{
-// A poll is expensive, so it is skipped while this stays the same.
-std::string stateDigest(FaultyCluster &cluster)
-{
-    const Lab::World &world = cluster.world();
-    std::ostringstream digest;
-    for (const Lab::Node &node : world.nodes) {
-        digest << isReachable(world, node.id) << node.cman << node.rgmanager << node.view.totalVotes
-               << node.fence.joined << node.fence.victims.size()
-               << cluster.board().probeOutput(node.id);
-        for (const Lab::Resource &resource : world.resources) {
-            const Lab::DrbdSide &side = resource.side(node.id);
-            digest << int(side.connection) << int(side.disk) << int(side.role);
-        }
-    }
-    for (const Lab::Guest &guest : world.guests)
-        digest << Lab::hostOf(guest);
-    for (const Lab::Service &service : world.services)
-        digest << int(service.state) << service.owner;
-    return digest.str();
-}
-} // namespace
 
 VirtualWatcher::VirtualWatcher(FaultyCluster &cluster)
     : m_cluster(cluster), m_snapshot(cluster.snapshot()),
@@ -53,7 +27,7 @@ VirtualWatcher::VirtualWatcher(FaultyCluster &cluster)
 
 QList<Watch::Alert> VirtualWatcher::tick()
 {
-    const std::string state = stateDigest(m_cluster);
+    const std::string state = m_cluster.stateDigest();
     QList<Event> events;
     if (std::exchange(m_polledState, state) != state || m_cluster.now() - m_polledAt >= 30s) {
         m_polledAt = m_cluster.now();

@@ -3,7 +3,7 @@
 
 # Each script starts its cluster once for all its checks.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    foreach(name tst_realpair tst_generated tst_simulatedpve tst_corosyncstart tst_setup tst_missedincidents
+    foreach(name tst_realpair tst_generated tst_corosyncstart tst_setup tst_missedincidents
             tst_update tst_wholecluster tst_faults tst_hostsettings tst_lives tst_surveys tst_drills tst_verbs)
         add_test(NAME realpair.${name}
                  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/${name}.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -204,10 +204,6 @@ boot()
     mount -t tmpfs dev "$root/dev" # without a watchdog
     mkdir -m 755 "$root/run/sshd"
     mkdir -m 1777 "$root/run/lock" "$root/dev/shm"
-    if [ -d "$world/pve" ]; then # shared by all nodes
-        mkdir -p "$root/etc/pve"
-        mount --bind "$world/pve" "$root/etc/pve"
-    fi
     for device in null zero random urandom; do
         touch "$root/dev/$device"
         mount --bind "/dev/$device" "$root/dev/$device"
@@ -218,9 +214,7 @@ services()
 {
     [ ! -x /etc/before-services ] || /etc/before-services # an optional hook that a test installs
     /usr/sbin/sshd -f /dev/null -h /etc/ssh/key -o AuthorizedKeysFile=/etc/ssh/key.pub -o StrictModes=no
-    if [ -d /etc/pve ]; then
-        : # the simulated tools need no daemon; see pvetools.sh
-    elif [ "$1" = qs ]; then
+    if [ "$1" = qs ]; then
         corosync-qnetd -s off
     elif [ -x /etc/start-units ]; then
         /etc/start-units

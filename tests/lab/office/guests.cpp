@@ -89,7 +89,7 @@ Process &launchGuest(Host host, int guest)
         state.acknowledged[name] = writes;
     }
     if (lacksWrites)
-        state.rollbacks.push_back({guest, host.now()});
+        state.rolledBack.insert(guest);
     if (state.runsOn(guest, host.peer().id()))
         state.ranTwice.insert(guest);
     ++state.starts[guest];

@@ -75,17 +75,17 @@ void beginNode(Host host)
                        .hasVote = true,
                        .quorate = true,
                        .links = {true, true}};
-    memory.crm.nextRound = host.world().chance.below(10s);
-    memory.lrm.nextRound = host.world().chance.below(10s);
+    memory.crm.nextRound = host.now() + host.world().chance.below(10s);
+    memory.lrm.nextRound = host.now() + host.world().chance.below(10s);
     memory.lrm.watchdogFed = host.now();
     shared.lrms[host.id()] = memory.lrm.status
         = {.state = LrmState::Active, .written = host.wall()};
-    shared.agentLocks[host.id()].owner = memory.units["pve-ha-lrm"];
+    shared.agentLocks[host.id()] = {memory.units["pve-ha-lrm"], host.now()};
     if (shared.manager.master != host.id())
         return;
     memory.crm.isMaster = true;
     memory.crm.lastOnline = {{1, host.now()}, {2, host.now()}};
-    shared.managerLock.owner = memory.units["pve-ha-crm"];
+    shared.managerLock = {memory.units["pve-ha-crm"], host.now()};
     shared.manager.written = host.wall();
 }
 

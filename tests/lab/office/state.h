@@ -252,15 +252,10 @@ struct NodeState {
     std::map<int, JobState> jobs;
     std::map<int, std::time_t> backupLogTimes;
     Packages packages = Packages::Pending;
+    int listRefreshes = 0;
     bool upgradeFails = false;
     std::set<int> failingStarts;
     std::deque<JournalLine> journal;
-};
-
-// A guest started from a copy that lacked some of its writes.
-struct Rollback {
-    int guest = 0;
-    Time at{0};
 };
 
 struct State {
@@ -274,7 +269,7 @@ struct State {
 
     // The truth, which no command prints.
     std::map<std::string, Writes> acknowledged; // by volume
-    std::vector<Rollback> rollbacks;
+    std::set<int> rolledBack; // started from a copy that lacked some of their writes
     std::set<int> ranTwice;
     std::map<int, int> starts; // by guest
 

@@ -32,6 +32,7 @@ Answer aptTool(const Invocation &call)
     const Packages packages = call.host.local().packages;
     if (!call.has("update") && !call.has("dist-upgrade"))
         return call.notSimulated();
+    call.host.local().listRefreshes += call.has("update") ? 1 : 0;
     if (call.has("update") || call.has("--download-only") || packages == Packages::Upgraded)
         return printed("Reading package lists...\n");
     if (!call.has("--simulate"))

@@ -1,10 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/faults/verbcases.h"
-
-#include "core/action/configuration/nodeconffile.h"
-#include "core/stack/stacks.h"
-#include "render/files.h"
+#include "tests/faults/articlecluster.h"
 
 #include <algorithm>
 
@@ -138,7 +134,7 @@ QList<VerbCase> drbdCases()
 }
 } // namespace
 
-QList<VerbCase> verbCases()
+QList<VerbCase> ArticleCluster::verbCases() const
 {
     const auto node = [](VerbKind kind) { return Verb{kind, nodeName(2)}; };
     const auto guest = [](VerbKind kind, int id) { return Verb{.kind = kind, .vmid = id}; };
@@ -190,23 +186,13 @@ QList<VerbCase> verbCases()
     return cases + drbdCases();
 }
 
-ActionPlan planOn(FaultyCluster &cluster, const Verb &verb)
+std::function<bool(const Verb &)> ArticleCluster::effectTest() const
 {
-    if (verb.kind != ActivateConfig)
-        return planVerb(verb, *cluster.snapshot());
-    const QByteArray running = QByteArray::fromStdString(
-        Lab::filesOf(cluster.world(), "node1", cluster.now())["etc/pve/cluster.conf"]);
-    QByteArray next = running;
-    next.replace("config_version=\"", "config_version=\"1")
-        .replace("</rm>", "<pvevm autostart=\"1\" vmid=\"103\"/></rm>");
-    return planActivation({.text = next, .openedSha256 = sha256Of(running), .running = running},
-                          *cluster.snapshot());
-}
-
-bool hasTakenEffect(const Verb &verb, const Lab::World &before, const Lab::World &now)
-{
-    if (verb.vmid != 0)
-        return guestVerbHolds(verb, before, now);
-    return verb.resource.isEmpty() ? nodeVerbHolds(verb, before, now) : drbdVerbHolds(verb, now);
+    return [this, before = world()](const Verb &verb) {
+        if (verb.vmid != 0)
+            return guestVerbHolds(verb, before, world());
+        return verb.resource.isEmpty() ? nodeVerbHolds(verb, before, world())
+                                       : drbdVerbHolds(verb, world());
+    };
 }
 } // namespace Faults

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/faults/labscripts.h"
+#include "tests/faults/articlecluster.h"
 
 #include "render/commands.h"
 #include "render/files.h"
@@ -51,8 +51,11 @@ Lab::Answer switchNetwork(Lab::Simulation &simulation, int node, const Core::Com
 }
 } // namespace
 
-Lab::Answer startCommand(Lab::Simulation &simulation, int node, const Core::Command &command)
+// Virtual time has no shell, so the few scripts of the plans are recognised and simulated. An
+// unknown command is fatal.
+Lab::Answer ArticleCluster::start(int node, const Core::Command &command)
 {
+    Lab::Simulation &simulation = this->simulation();
     if (command.shownAs.contains(u"ip link set"))
         return switchNetwork(simulation, node, command);
     if (command.shownAs.endsWith(u"--name qdiskd")) {

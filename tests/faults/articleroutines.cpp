@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/faults/routines.h"
+#include "tests/faults/articlecluster.h"
 
 #include "tests/faults/labprobes.h"
 
@@ -13,15 +13,6 @@ using enum VerbKind;
 namespace
 {
 constexpr int guestOutsideHa = 103;
-
-Routine routineOf(const Verb &operands, const QList<VerbKind> &kinds,
-                  const QStringList &intended = {})
-{
-    Routine routine{.intended = intended};
-    for (const VerbKind kind : kinds)
-        routine.verbs.emplace_back(operands).kind = kind;
-    return routine;
-}
 
 QList<Routine> nodeRoutines(const Lab::World &world, int node)
 {
@@ -85,12 +76,13 @@ QList<Routine> drbdRoutines(const Lab::World &world, int node)
 }
 } // namespace
 
-QList<Routine> routinesOn(const Lab::World &world, int node, int haGuest)
+QList<Routine> ArticleCluster::routines(int node, int haGuest) const
 {
-    return nodeRoutines(world, node) + guestRoutines(world, haGuest) + drbdRoutines(world, node);
+    return nodeRoutines(world(), node) + guestRoutines(world(), haGuest)
+        + drbdRoutines(world(), node);
 }
 
-QMap<VerbKind, const char *> verbsWithoutRoutine()
+QMap<VerbKind, const char *> ArticleCluster::verbsWithoutRoutine() const
 {
     const char *const afterFault = "needs a particular fault, which tst_verbfaults prepares";
     const char *const duringResync = "needs a resync that is still running";

@@ -1,0 +1,112 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# tst_office.sh SOURCE_FOLDER BIN_FOLDER [SCENE...]: binomectl runs its real probes and scripts on the Office cluster, over
+# SSH and IPMI. tests/faults imitates those scripts. The cluster's own state is the judge.
+# shellcheck source-path=SCRIPTDIR source=../ci/fixture.sh
+source "$1/tests/ci/fixture.sh"
+bin=$2
+shift 2
+[ $# -gt 0 ] || set -- protect replica failure
+export BINOME_DATA=$work/data LC_ALL=C.UTF-8 DBUS_SYSTEM_BUS_ADDRESS=disabled:
+
+lab() { "$bin/binome-lab" "$@" --dir "$work/lab"; }
+ctl() { "$bin/binomectl" "$1" "$work/lab/profile.json" "${@:2}" --lang en; }
+act() { expect passes ctl "$@" --yes --reason "a test"; }
+runs() { expect eventually "^$1 +running $2" lab status; }
+is_healthy() { expect eventually '^(BINOME )?OK' ctl check; }
+
+# eventually PATTERN COMMAND...
+eventually()
+{
+    local deadline=$((SECONDS + ${BINOME_PATIENCE:-240}))
+    until "${@:2}" >"$work/output" 2>&1; printed "$1"; do
+        [ "$SECONDS" -lt "$deadline" ] || return 1
+        sleep 1
+    done
+}
+
+scene_protect()
+{
+    behaviour "a protected guest is replicated and under HA, and migrates live"
+    act ha protect 104
+    expect passes lab status --json
+    expect printed '"vmid":104,[^}]*"replicated":true.*"vm:104","state":"started"'
+    act migrate 104
+    runs 104 node2
+}
+
+scene_replica()
+{
+    behaviour "a replica that was destroyed is missing, although its job has not failed"
+    lab 'do' on node1 pvesr disable 101-0
+    lab 'do' replica-destroy 101
+    expect eventually 'vm-101-disk-1.*[Mm]issing' ctl replication
+    lab 'do' on node1 pvesr enable 101-0
+    act replicate 101
+
+    behaviour "no probe runs zfs on a suspended pool"
+    lab 'do' pool-suspend node2
+    expect eventually 'rpool.*suspended' ctl problems
+    lab 'do' clear-faults node2
+}
+
+scene_failure()
+{
+    behaviour "HA recovers the guests of a dead node, and another guest is taken over"
+    lab power-off node2
+    runs 103 node1
+    act ha take-over 105
+    runs 105 node1
+    act power node2 on
+    runs 204 node2
+}
+
+scene_drills()
+{
+    behaviour "each drill ends with both nodes in service"
+    act node test-quorum-loss node1
+    act node test-power-loss node2
+    is_healthy
+    act node test-network-loss node1
+}
+
+scene_update()
+{
+    behaviour "both nodes run the new kernel after the update"
+    act node refresh-packages node1
+    act node update-both node2
+    expect passes lab status --json
+    expect printed '"upToDate":true.*"upToDate":true'
+}
+
+scene_stop()
+{
+    behaviour "the guests return after a stop of the cluster"
+    act node stop-both node2
+    act node cold-start node1
+    runs 201 node2
+}
+
+scene_configuration()
+{
+    behaviour "a new corosync.conf reaches the other node"
+    sed 's/config_version: 3/config_version: 4\n  token: 5000/' "$work/lab/nodes/node1/etc/pve/corosync.conf" >"$work/new.conf"
+    expect passes "$bin/binomectl" conf activate "$work/lab/profile.json" "$work/new.conf" --yes --reason "a test"
+    expect grep -q 'token: 5000' "$work/lab/nodes/node2/etc/corosync/corosync.conf"
+}
+
+trap 'lab down >/dev/null; rm -rf "$work"' EXIT
+lab up --office --speed 10 >/dev/null || exit
+behaviour "the cluster starts healthy"
+is_healthy
+for scene; do
+    "scene_$scene"
+    is_healthy
+done
+
+behaviour "every command was simulated, and none waited for a pool"
+lab status --json >"$work/state"
+expect fails grep -oE '"[^"]*(not simulated|hangs on)[^"]*"' "$work/state"
+finish
