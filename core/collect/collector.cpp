@@ -48,7 +48,11 @@ Collector::Collector(SnapshotStore &store, Providers providers, BmcFactory bmcs,
                      QObject *parent)
     : QObject(parent), m_store(store), m_providers(std::move(providers)), m_clock(clock),
       m_bmcs(std::move(bmcs), clock),
-      m_fencePaths([this](const NodeName &node) { return shellOf(node); }, clock)
+      m_fencePaths([this](const NodeName &node) { return shellOf(node); }, clock),
+      m_replicas([this](const NodeName &node, const ProbeId &probe) {
+          if (Member *member = memberOf(node))
+              member->probes.pollAgain(probe);
+      })
 {
     m_ticker.setInterval(collectorTickInterval);
     connect(&m_ticker, &QTimer::timeout, this, &Collector::tick);
@@ -176,6 +180,8 @@ void Collector::suspendDeviceProbes(const QList<NodeName> &machines)
         // An action's effect must appear at once, even if it leaves no trace in a log.
         member->probes.setIgnoreTraces(m_deviceProbesSuspended);
     }
+    if (m_deviceProbesSuspended) // the action is about to check its plan again
+        m_replicas.readNow(*m_store.current(), m_clock.elapsed());
 }
 
 // A request that arrives while others wait restarts all of them, so that no caller gets a snapshot
@@ -233,6 +239,7 @@ void Collector::tick()
     for (const auto &member : m_members)
         tickMember(*member);
     m_bmcs.tick();
+    m_replicas.tick(*m_store.current(), m_clock.elapsed());
     if (m_triesFencePathsEarly && settled()) {
         m_triesFencePathsEarly = false;
         m_fencePaths.pollAll();

@@ -6,6 +6,7 @@
 #include "core/collect/connection.h"
 #include "core/collect/fencepathwatch.h"
 #include "core/collect/machineprobes.h"
+#include "core/collect/replicawatch.h"
 #include "core/collect/snapshotstore.h"
 
 #include <QPromise>
@@ -89,6 +90,7 @@ private:
     const Clock &m_clock;
     BmcWatch m_bmcs;
     FencePathWatch m_fencePaths;
+    ReplicaWatch m_replicas;
     bool m_deviceProbesSuspended = false; // an action is running
     bool m_triesFencePathsEarly = false;
     std::vector<std::unique_ptr<Member>> m_members;

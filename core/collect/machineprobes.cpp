@@ -315,11 +315,12 @@ void MachineProbes::follow(EventKind event)
     }
 }
 
-void MachineProbes::pollAgain()
+void MachineProbes::pollAgain(const ProbeId &heavyProbe)
 {
     for (const auto &schedule : m_schedules) {
-        if (schedule->channel() != ProbeChannel::Heavy)
-            schedule->pollAgain();
+        const bool isHeavy = schedule->channel() == ProbeChannel::Heavy;
+        if (heavyProbe.isEmpty() ? !isHeavy : isHeavy)
+            schedule->pollAgain(heavyProbe);
     }
 }
 

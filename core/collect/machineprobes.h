@@ -33,7 +33,7 @@ public:
     void pollAll(); // runs all probes now, including the heavy ones
     void follow(EventKind event); // runs the infrequent probes that explain the event
     // Runs all probes except the heavy ones. renewing() is true until they reply or are overdue.
-    void pollAgain();
+    void pollAgain(const ProbeId &heavyProbe = {}); // if one is given, polls only that probe
     // Also true while suspended probes still have the machine's block devices open.
     bool renewing() const;
     void suspendDeviceProbes(bool probesSuspended); // suspends the probes that open block devices

@@ -169,13 +169,13 @@ void ProbeSchedule::tickAfterPause()
     QTimer::singleShot(std::max(rest, 0ms), this, &ProbeSchedule::tick);
 }
 
-void ProbeSchedule::pollAgain()
+void ProbeSchedule::pollAgain(const ProbeId &only)
 {
     const auto now = m_clock.elapsed();
     for (int i = 0; i < m_setup.probes.size(); ++i) {
         const bool known = m_setup.probes.at(i).setting && m_settledAt.contains(i)
             && now - m_settledAt.value(i) < settingsMaxAge;
-        if (known || isProbeBlocked(i))
+        if (known || isProbeBlocked(i) || (!only.isEmpty() && m_setup.probes.at(i).id != only))
             continue;
         m_renewing << i;
         m_due[i] = now;
@@ -365,6 +365,8 @@ void ProbeSchedule::handleProbeResult(int index, const ProbeResult &result, bool
         m_settledAt.insert(index, now);
     m_restUntil = now + std::min<std::chrono::milliseconds>(now - m_batchSentAt, maxBatchPause)
         + m_skippedPause;
+    if (probe.pauseAfter && m_due.at(index) > now) // unless another run was requested meanwhile
+        m_due[index] = std::max(m_due.at(index), now + probe.pauseAfter(result));
     if (timedOut(result.exitCode)) {
         // The probe would hang again and delay the others. The probes queued after it are due now.
         m_restUntil = now;

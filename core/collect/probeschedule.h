@@ -43,7 +43,7 @@ public:
     // Runs all allowed probes now, except for settings read in the last few seconds. Runs already
     // in progress do not count. renewing() is true until each probe has replied or has been
     // abandoned.
-    void pollAgain();
+    void pollAgain(const ProbeId &only = {});
     bool renewing() const { return !m_renewing.isEmpty(); }
     void setIgnoreTraces(bool always)
     {

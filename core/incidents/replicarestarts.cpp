@@ -45,8 +45,8 @@ Message replicaRestartsText(const IncidentRecord &record)
 
 Message withNewerWritesHint(const Message &loss)
 {
-    return Message::tr("%1. The old node may hold newer writes until replication erases them. To "
-                       "pause a job: pvesr disable JOB",
+    return Message::tr("%1. The old node may hold newer writes until replication erases them. The "
+                       "problem “Newer writes at risk” gives the command that keeps them",
                        {MessageList{loss}});
 }
 

@@ -65,6 +65,76 @@ std::optional<std::pair<int, qint64>> replicationSnapshotOf(Cursor name)
         return std::nullopt;
     return std::pair(*guest, *time);
 }
+
+using NewestSnapshots = QMap<std::pair<int, QByteArray>, qint64>; // by guest and dataset
+
+void noteSnapshot(NewestSnapshots &newest, QByteArrayView dataset, const Cursor &name)
+{
+    if (const auto snapshot = replicationSnapshotOf(name)) {
+        qint64 &time = newest[{snapshot->first, dataset.toByteArray()}];
+        time = std::max(time, snapshot->second);
+    }
+}
+
+NewestSnapshots newestSnapshotsIn(QByteArrayView text)
+{
+    NewestSnapshots newest;
+    const bool isListing = isZfsVolumeListing(text);
+    QByteArrayView dataset;
+    for (Lines lines(text); lines.nextNonBlank();) {
+        lines.limit(newest.size());
+        Cursor cursor = lines.cursor();
+        if (!isListing)
+            dataset = withoutBlanks(cursor.until('@'));
+        else if (cursor.skip("volume\t"))
+            dataset = cursor.rest();
+        if (dataset.size() > longestZfsName || (!isListing && !cursor.skip('@')))
+            throw lines.failure(1, Message::tr("a snapshot name"));
+        if (!isListing || cursor.skip("snapshot\t"))
+            noteSnapshot(newest, dataset, cursor);
+    }
+    return newest;
+}
+
+QString datasetNameAt(const Cursor &cursor)
+{
+    if (cursor.atEnd() || cursor.rest().size() > longestZfsName)
+        throw cursor.failure(expectedValueMessage("name"));
+    return QString::fromUtf8(cursor.rest());
+}
+
+void takeVolumeSnapshot(ReplicationSnapshots &snapshots, Cursor cursor)
+{
+    const auto name = replicationSnapshotOf(Cursor(cursor.until('\t')));
+    if (!name)
+        return;
+    ReplicationSnapshot snapshot{.takenAt = QDateTime::fromSecsSinceEpoch(name->second, Qt::UTC),
+                                 .guid = cursor.readRequired<quint64>()};
+    if (!cursor.skip("\t-"))
+        snapshot.writtenSince = poolBytes(cursor);
+    snapshots << snapshot;
+}
+
+void takeVolumeRole(QMap<int, VolumeRole> &roles, Cursor cursor)
+{
+    const int guest = cursor.readRequired<int>();
+    cursor.skipBlanks();
+    const QByteArrayView name = cursor.word();
+    const auto role = stateFromName<VolumeRole>(QLatin1StringView(name.data(), name.size()));
+    if (role == VolumeRole::Replica)
+        throw cursor.failure(expectedValueMessage("guest"));
+    roles.insert(guest, role);
+}
+
+QDateTime listingTimeAt(Cursor cursor)
+{
+    if (!cursor.skip("volumes\t"))
+        throw cursor.failure(expectedLineMessage("volumes"));
+    const auto time = cursor.readRequired<qint64>();
+    if (time <= 0 || time > latestSnapshotTime)
+        throw cursor.failure(expectedValueMessage("volumes"));
+    return QDateTime::fromSecsSinceEpoch(time, Qt::UTC);
+}
 } // namespace
 
 Expected<ZfsPools> parseZfsPools(QByteArrayView text)
@@ -83,18 +153,7 @@ Expected<ZfsPools> parseZfsPools(QByteArrayView text)
 Expected<ZfsReplicas> parseZfsReplicas(QByteArrayView text)
 {
     return parsed([&] {
-        QMap<std::pair<int, QByteArray>, qint64> newest; // by guest and dataset
-        for (Lines lines(text); lines.nextNonBlank();) {
-            lines.limit(newest.size());
-            Cursor cursor = lines.cursor();
-            const QByteArrayView dataset = withoutBlanks(cursor.until('@'));
-            if (dataset.size() > longestZfsName || !cursor.skip('@'))
-                throw lines.failure(1, Message::tr("a snapshot name"));
-            if (const auto snapshot = replicationSnapshotOf(cursor)) {
-                qint64 &time = newest[{snapshot->first, dataset.toByteArray()}];
-                time = std::max(time, snapshot->second);
-            }
-        }
+        const NewestSnapshots newest = newestSnapshotsIn(text);
         // A run that was interrupted leaves some disks of a guest older than the others.
         ZfsReplicas replicas;
         for (auto disk = newest.cbegin(); disk != newest.cend(); ++disk) {
@@ -105,5 +164,50 @@ Expected<ZfsReplicas> parseZfsReplicas(QByteArrayView text)
         }
         return replicas;
     });
+}
+
+Expected<ZfsVolumes> parseZfsVolumes(QByteArrayView text)
+{
+    return parsed([&] {
+        Lines lines(text);
+        lines.nextNonBlank();
+        ZfsVolumes listing{.listedAt = listingTimeAt(lines.cursor())};
+        ReplicationSnapshots *volume = nullptr;
+        while (lines.nextNonBlank()) {
+            lines.limit(lines.number());
+            Cursor cursor = lines.cursor();
+            if (cursor.skip("listed\t"))
+                return listing;
+            if (cursor.skip("storage\t"))
+                listing.storages << datasetNameAt(cursor);
+            else if (cursor.skip("unavailable\t"))
+                listing.unavailableStorages << datasetNameAt(cursor);
+            else if (cursor.skip("volume\t"))
+                volume = &listing.volumes[datasetNameAt(cursor)];
+            else if (volume && cursor.skip("snapshot\t"))
+                takeVolumeSnapshot(*volume, cursor);
+            else if (cursor.skip("guest\t"))
+                takeVolumeRole(listing.roles, cursor);
+            else
+                throw cursor.failure(expectedLineMessage("volume"));
+        }
+        // The remaining volumes of a truncated listing would count as missing.
+        throw failureAt(text, text.size(), expectedLineMessage("listed"));
+    });
+}
+
+bool isZfsVolumeListing(QByteArrayView text)
+{
+    return text.startsWith("volumes\t");
+}
+
+ZfsListingSize sizeOfZfsListing(QByteArrayView text)
+{
+    Cursor cursor(text);
+    if (!cursor.skipPast("\nlisted\t"))
+        return {};
+    const int datasets = cursor.number<int>().value_or(0);
+    cursor.skipBlanks();
+    return {.datasets = datasets, .snapshots = cursor.number<int>().value_or(0)};
 }
 } // namespace Core

@@ -9,6 +9,24 @@ namespace Core
 {
 // `zpool list -H -o name,health`, followed by `zfs list -Hp -d 0 -o name,used,avail`.
 Expected<ZfsPools> parseZfsPools(QByteArrayView text);
-// `zfs list -H -t snapshot -o name`. Only the snapshots of replication jobs count.
+// `zfs list -H -t snapshot -o name`, or a volume listing. Only the snapshots of replication jobs
+// count.
 Expected<ZfsReplicas> parseZfsReplicas(QByteArrayView text);
+
+// The volume listing of resources/node/zfs-replicas.pl, whose fields are separated by tabs:
+//   volumes TIME                  the first line
+//   storage DATASET               or "unavailable DATASET"
+//   volume DATASET
+//   snapshot NAME GUID WRITTEN    of the volume above, the newest first; WRITTEN may be "-"
+//   guest ID ROLE
+//   listed DATASETS SNAPSHOTS     the last line
+Expected<ZfsVolumes> parseZfsVolumes(QByteArrayView text);
+bool isZfsVolumeListing(QByteArrayView text);
+
+// The work that ZFS did for a volume listing. Both counts are 0 for any other text.
+struct ZfsListingSize {
+    int datasets = 0; // read with their properties
+    int snapshots = 0;
+};
+ZfsListingSize sizeOfZfsListing(QByteArrayView text);
 } // namespace Core

@@ -87,6 +87,9 @@ struct Probe {
     QList<Fact> (*facts)(const ProbeResult &result, const std::optional<Error> &failure) = nullptr;
     // The message for a command that ran but failed; %1 is the machine. May be null.
     const char *refusal = nullptr;
+    // The least time until the next periodic run, for a probe whose cost shows in its output. May
+    // be null.
+    std::chrono::milliseconds (*pauseAfter)(const ProbeResult &result) = nullptr;
 
     // Unparsable output yields facts with an error, never an empty patch, so that stale facts do
     // not look fresh.

@@ -200,6 +200,11 @@ QString guestUptimeText(const Core::GuestLoad &load)
 
 QString replicaAgeText(const Core::ReplicationJob &replica)
 {
+    for (const Core::VolumeState fault :
+         {Core::VolumeState::Missing, Core::VolumeState::Diverged}) {
+        if (replica.hasVolume(fault))
+            return Core::rendered(Core::volumeStateName(fault));
+    }
     if (!replica.age)
         return GuestText::tr("unknown");
     return GuestText::tr("%1 old").arg(

@@ -16,6 +16,7 @@
 #include "gui/replication/resourcebuttons.h"
 #include "gui/replication/resourceheadline.h"
 #include "gui/replication/unreplicatedmodel.h"
+#include "gui/replication/volumemodel.h"
 
 #include <QFrame>
 #include <QHeaderView>
@@ -45,6 +46,7 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
       m_pools(new TablePage(theme, *new PoolModel(this), selection, this)),
       m_jobModel(new JobModel(this)), m_jobs(new TablePage(theme, *m_jobModel, selection, this)),
       m_replicate(new QPushButton),
+      m_volumes(new TablePage(theme, *new VolumeModel(this), selection, this)),
       m_unreplicated(new TablePage(theme, *new UnreplicatedModel(this), selection, this)),
       m_dataAges(new DataAgeModel(this)),
       m_lastFailover(new TablePage(theme, *m_dataAges, selection, this)),
@@ -58,6 +60,7 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
     table().setStretchColumn(DrbdModel::State);
     m_resources->setCompact(visibleResources);
     m_pools->setCompact(visibleResources);
+    volumes().setStretchColumn(VolumeModel::Volume);
     m_policies->table().setStretchColumn(PolicyModel::Effect);
     m_figures->setFont(theme.font(TextSize::Body, true));
     buildCards();
@@ -80,8 +83,8 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
 
 void ReplicationPanel::buildCards()
 {
-    for (QWidget *page : std::initializer_list<QWidget *>{m_jobs, m_unreplicated, m_lastFailover,
-                                                          m_disks, m_curves, m_policies})
+    for (QWidget *page : std::initializer_list<QWidget *>{
+             m_jobs, m_volumes, m_unreplicated, m_lastFailover, m_disks, m_curves, m_policies})
         m_pages->addWidget(page);
     m_title->setWordWrap(false);
     m_figures->setWordWrap(false);
@@ -114,7 +117,13 @@ std::optional<Core::Verb> ReplicationPanel::selectedJob()
 
 QList<TablePage *> ReplicationPanel::tablePages() const
 {
-    return {m_resources, m_pools, m_jobs, m_unreplicated, m_lastFailover, m_disks, m_policies};
+    return {m_resources,    m_pools,        m_jobs,  m_volumes,
+            m_unreplicated, m_lastFailover, m_disks, m_policies};
+}
+
+TablePanel &ReplicationPanel::volumes()
+{
+    return m_volumes->table();
 }
 
 TablePanel &ReplicationPanel::pools()
@@ -194,9 +203,10 @@ void ReplicationPanel::arrange()
     m_resourceCard->setVisible(hasDrbd() || hasPools);
     m_replicate->setVisible(hasJobs);
     m_replicate->setEnabled(selectedJob().has_value());
-    m_switcher->setTexts({tr("Jobs"), tr("Not replicated (%1)").arg(withoutReplica),
+    m_switcher->setTexts({tr("Jobs"), tr("Volumes"), tr("Not replicated (%1)").arg(withoutReplica),
                           tr("Last failover"), tr("Disks"), tr("Graphs"), tr("Policies")});
     m_switcher->setChoiceVisible(Jobs, !hasDrbd() || hasJobs);
+    m_switcher->setChoiceVisible(Volumes, volumes().rows().rowCount() > 0 || page() == Volumes);
     m_switcher->setChoiceVisible(Unreplicated, withoutReplica > 0 || page() == Unreplicated);
     m_switcher->setChoiceVisible(LastFailover,
                                  m_dataAges->rowCount() > 0 || page() == LastFailover);
@@ -238,8 +248,9 @@ void ReplicationPanel::updateHeadline()
         : nullptr;
     const ResourceHeadline headline
         = resource ? makeResourceHeadline(*resource, m_view, *m_source) : ResourceHeadline();
-    const QStringList titles{tr("Replication jobs"),   tr("Not replicated"), tr("Last failover"),
-                             tr("Disks of the pools"), tr("Graphs"),         tr("DRBD policies")};
+    const QStringList titles{tr("Replication jobs"), tr("Replicated volumes"), tr("Not replicated"),
+                             tr("Last failover"),    tr("Disks of the pools"), tr("Graphs"),
+                             tr("DRBD policies")};
     m_title->setText(resource ? resource->name.text() : titles[page()]);
     m_figures->setText(headline.figures);
     m_figures->setVisible(!headline.figures.isEmpty());
@@ -256,6 +267,8 @@ void ReplicationPanel::retranslate()
     m_curves->retranslate();
     table().setAccessibleName(tr("DRBD resources"));
     jobs().setAccessibleName(tr("Replication jobs"));
+    volumes().setAccessibleName(tr("Replicated volumes"));
+    volumes().setEmptyText(tr("No node reports a replicated volume."));
     pools().setAccessibleName(tr("ZFS pools"));
     disks().setAccessibleName(tr("Disks of the pools"));
     disks().setEmptyText(tr("No disks are reported.\nThey cannot be read while a pool is suspended "

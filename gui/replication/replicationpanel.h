@@ -34,7 +34,7 @@ class ReplicationPanel : public QWidget
     Q_OBJECT
 public:
     // Pages of the lower card.
-    enum Page { Jobs, Unreplicated, LastFailover, Disks, Curves, Policies };
+    enum Page { Jobs, Volumes, Unreplicated, LastFailover, Disks, Curves, Policies };
 
     ReplicationPanel(const Theme &theme, Selection &selection, QWidget *parent = nullptr);
 
@@ -49,6 +49,7 @@ public:
     CurvePanel &curves() { return *m_curves; }
     TablePanel &table(); // the table of DRBD resources
     TablePanel &jobs();
+    TablePanel &volumes();
     TablePanel &pools();
     TablePanel &disks(); // the table of pool disks
     TablePanel &unreplicated();
@@ -81,6 +82,7 @@ private:
     JobModel *m_jobModel;
     TablePage *m_jobs;
     QPushButton *m_replicate;
+    TablePage *m_volumes;
     TablePage *m_unreplicated;
     DataAgeModel *m_dataAges;
     TablePage *m_lastFailover;

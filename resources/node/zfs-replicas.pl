@@ -3,41 +3,107 @@
 #
 # Usage: zfs-replicas.pl ROOT NODE
 #
-# Prints replication snapshots. Listing them is slow, so it happens in two cases only. While a node
-# is offline and cannot report its jobs, all are printed. Otherwise, only those of this node's guests
-# that it has never replicated: such a snapshot was received before a failover.
+# Prints the guest volumes of each ZFS storage with their replication snapshots, and this node's
+# role for each guest meanwhile. core/parse/zfs.h describes the output.
 use strict;
 my ($root, $node) = @ARGV;
-my $pve = "$root/etc/pve";
+my ($pve, $kstat) = ("$root/etc/pve", "$root/proc/spl/kstat/zfs");
+my ($dataset_count, $snapshot_count) = (0, 0);
+my %pools;
 
-sub text_of { my ($path) = @_; open my $file, '<', $path or return ''; return join '', <$file> }
+sub text_of { my ($path) = @_; open my $file, '<', $path or return ''; local $/; return scalar <$file> }
+sub names_in { my ($path) = @_; opendir my $folder, $path or return; return readdir $folder }
+sub print_row { print join("\t", @_), "\n" }
+sub has_suspended_pool { return grep { text_of("$kstat/$_/state") =~ /SUSPENDED/ } names_in($kstat) }
 
-# Maps each such guest to the time of its last attempt, which names that attempt's own snapshot.
-sub never_replicated {
- my @guests = grep { -e "$pve/nodes/$node/qemu-server/$_.conf" || -e "$pve/nodes/$node/lxc/$_.conf" }
-  text_of("$pve/replication.cfg") =~ /^local:\s*(\d+)-/mg;
- return if !@guests;
- require JSON::PP;
- my $state = JSON::PP::decode_json(text_of("$root/var/lib/pve-manager/pve-replication-state.json") || '{}');
- my %attempts;
- for my $guest (@guests) {
-  my @jobs = values %{ $state->{$guest} || {} };
-  $attempts{$guest} = $jobs[0]{last_try} || 0 if !grep { $_->{last_sync} } @jobs;
+# Returns the lines of output, and sets $?. zfs can block forever while a pool is suspended.
+sub zfs {
+ die "a pool is suspended\n" if has_suspended_pool();
+ open my $output, '-|', 'zfs', @_ or die "zfs: $!\n";
+ chomp(my @lines = <$output>);
+ close $output;
+ return @lines;
+}
+
+sub zfs_list { my @lines = zfs('list', '-Hp', @_); exit 1 if $?; return @lines }
+
+# A migration hands over the job's state before the guest, so the guests are read first. Loading a
+# JSON parser would cost more than the rest of this program.
+sub guest_roles {
+ my %owners = text_of("$pve/.vmlist") =~ /"(\d+)":\s*\{[^{}]*"node":\s*"([^"]*)"/g;
+ my $state = text_of("$root/var/lib/pve-manager/pve-replication-state.json");
+ $state =~ s/"error":\s*"(?:[^"\\]+|\\.)*"//g;
+ my (undef, %jobs) = split /"(\d+)":/, $state;
+ my %roles = map { /^(\d+)\.pid$/ ? ($1, 'moving') : () } names_in("$root/var/run/qemu-server");
+ for my $guest (grep { $owners{$_} eq $node } keys %owners) {
+  $roles{$guest} = 'owner';
+  $roles{$guest} = 'migrated' if $jobs{$guest} =~ /"last_node":\s*"(?!\Q$node\E")/;
+  $roles{$guest} = 'unsynced' if $jobs{$guest} !~ /"last_sync":\s*"?[1-9]/;
  }
- return %attempts;
+ return %roles;
 }
 
-sub snapshots {
- my @names = qx(zfs list -H -t snapshot -o name);
- exit 1 if $?;
- return grep { /\@__replicate_/ } @names;
+# Maps each dataset to its snapshots from the first replication snapshot on. Since OpenZFS 2.2,
+# these columns are listed without loading each snapshot's properties.
+sub recent_snapshots {
+ my ($storage) = @_;
+ my %snapshots;
+ for (zfs_list('-t', 'snapshot', '-o', 'name,guid', '-s', 'createtxg', '-d', 2, $storage)) {
+  ++$snapshot_count;
+  my ($dataset, $name, $guid) = split /[\@\t]/;
+  next if !$snapshots{$dataset} && $name !~ /^__replicate_/;
+  push @{ $snapshots{$dataset} }, { path => "$dataset\@$name", name => $name, guid => $guid };
+ }
+ return %snapshots;
 }
 
-if (text_of("$pve/.members") =~ /"online": *0/) {
- print snapshots();
-} elsif (my %attempts = never_replicated()) {
- my @names = snapshots();
- # A first run may have started or ended meanwhile.
- %attempts = never_replicated();
- print grep { /\@__replicate_(\d+)-\d+_(\d+)__/ && exists $attempts{$1} && $attempts{$1} != $2 } @names;
+# "written" counts from the previous snapshot, so the later snapshots are added. A snapshot that was
+# destroyed meanwhile makes the sum unknown.
+sub print_snapshots {
+ my ($sum, $written, @snapshots) = @_;
+ for my $snapshot (reverse @snapshots) {
+  print_row('snapshot', @$snapshot{qw(name guid)}, $sum // '-') if $snapshot->{name} =~ /^__replicate_/;
+  my $bytes = $written->{ $snapshot->{path} };
+  $sum = defined $sum && defined $bytes ? $sum + $bytes : undef;
+ }
 }
+
+sub print_storage {
+ my ($storage) = @_;
+ my ($pool) = split m{/}, $storage;
+ return print_row('unavailable', $storage) if !-d "$kstat/$pool" || has_suspended_pool();
+ my $datasets = $pools{$pool}
+  //= { map { split /\t/ } zfs_list('-t', 'filesystem,volume', '-o', 'name,written', '-r', $pool) };
+ print_row('storage', $storage);
+ my @volumes = sort grep { m{^\Q$storage\E/(?:vm|subvol|base|basevol)-\d+-[^/]+$} } keys %$datasets;
+ return if !@volumes;
+ my %snapshots = recent_snapshots($storage);
+ my @later = map { $_->{path} } map { @$_[1 .. $#$_] } values %snapshots;
+ $dataset_count += @later;
+ my %written;
+ while (my @batch = splice @later, 0, 1000) {
+  %written = (%written, map { split /\t/ } zfs('get', '-Hp', '-o', 'name,value', 'written', sort @batch));
+ }
+ for my $volume (@volumes) {
+  print_row('volume', $volume);
+  print_snapshots($datasets->{$volume}, \%written, @{ $snapshots{$volume} || [] });
+ }
+}
+
+sub storage_datasets {
+ my @sections = grep { /^zfspool:/ } split /^(?=\w+:)/m, text_of("$pve/storage.cfg");
+ my %datasets = map { /^\s+pool\s+([A-Za-z].*?)\s*$/m ? ($1, 1) : () } @sections;
+ return sort keys %datasets;
+}
+
+print_row('volumes', 0 + qx(date +%s));
+# A node outside the cluster does not know the jobs.
+if (text_of("$pve/replication.cfg") =~ /^local:/m || text_of("$pve/.members") !~ /"cluster"/) {
+ my %before = guest_roles();
+ print_storage($_) for storage_datasets();
+ my %after = guest_roles();
+ my %guests = (%before, %after);
+ print_row('guest', $_, $before{$_} eq $after{$_} ? $after{$_} : 'moving') for sort keys %guests;
+}
+$dataset_count += keys %$_ for values %pools;
+print_row('listed', $dataset_count, $snapshot_count);

@@ -47,6 +47,7 @@ guests=$(echo 'grep -L "^template: 1" /etc/pve/nodes/*/qemu-server/*.conf /etc/p
 report_times "overview in the window" "$(dirname "$binomectl")/bench_overview" "$cluster" "$guests"
 report_times "binomectl status" status_time
 [ "$seconds" -gt 0 ] || exit 0
+"$(dirname "$0")/zfslisting.sh" "$on_node"
 
 # Proxmox's own load on pmxcfs and corosync varies by more than one console adds. Their share is therefore
 # measured with several more consoles, and divided by their number.

@@ -115,8 +115,16 @@ private slots:
              "  pool: tank\n  scan: resilver in progress since Sun Dec 13 00:58:21 2026\n"
              "\t1M resilvered, 3.50% done\nconfig:\n\tNAME STATE\n\ttank ONLINE 0 0 1\n"
              "\t  sda ONLINE 0 1.5K 2\nerrors: Permanent\n        tank/vm-100-disk-0:<0x1>\n");
+        const char *listing
+            = "volumes\t9\nstorage\tt\nunavailable\tu\nvolume\tt/vm-1-disk-0\n"
+              "snapshot\t__replicate_1-0_5__\t7\t0\nguest\t1\towner\nlisted\t2\t1\n";
+        fuzz(parseZfsVolumes, listing);
+        fuzz(parseZfsReplicas, listing);
         fuzz(parseDiskHealth, "sda passed\nsdb failing\n");
         fuzz(parseGuestNeeds, "100 hookscript missing local:snippets/a\n100 args unchecked\n");
+        fuzz(parseHypervisor, "node cpus 8\nnode flags aes\nvm 100 next 4 9.2+pve1 kvm64 +aes\n");
+        fuzz(parsePveBackupJobs,
+             "jobs.cfg:vzdump: a\nchanged:9:jobs.cfg\nstate:vzdump-a.json:{\"time\":5}\n");
         fuzz(parsePveUsage, "100 qmpstatus: running\nmemory 100 128\nstorage nas\n");
         fuzz(parsePveReplicationState,
              "{\"1\":{\"local/b\":{\"error\":\"x\"}}}\nlog d t 1-0: cannot receive\nnow 9 +0100\n");
@@ -131,6 +139,9 @@ private slots:
              "UPID:n1:0A:0B:52665A10:qmigrate:100:root@pam: 52665A12 migration aborted\n"
              "before 2013-10-22 02:58:00 [n2] no\nerror 2013-10-22 02:58:00 ERROR: exit code\n"
              "UPID:n1:0A:0B:52665B10:vzdump::root@pam: 0\n");
+        fuzz(parseCorosyncDepartures,
+             "A new membership (2.43) was formed. Members joined: 3 left: 1\nFailed to receive the "
+             "leave message. failed: 1\n");
         fuzz(parsePveHaMessages, "5.1 n1 pve-ha-lrm[1]: unable to start service ct:200\n");
         fuzz(parsePveBackups,
              "written 1382410680 lxc-200.log\n"
@@ -148,4 +159,6 @@ private slots:
 };
 
 BINOME_TEST(TstRepairMutations)
+#include "core/parse/corosyncdepartures.h"
+#include "core/parse/zfs.h"
 #include "tst_repairmutations.moc"

@@ -76,9 +76,10 @@ private slots:
                 = firstWith(records, &IncidentRecord::dataLoss, DataLoss::Some);
             return loss ? logText(loss->dataLossDetail) : QString();
         };
-        QCOMPARE(lossAfterRunAt(trialTime(3, 15, 8)),
-                 u"101 restarted on data 12 min old. The old node may hold newer writes "
-                 "until replication erases them. To pause a job: pvesr disable JOB"_s);
+        QCOMPARE(
+            lossAfterRunAt(trialTime(3, 15, 8)),
+            u"101 restarted on data 12 min old. The old node may hold newer writes "
+            "until replication erases them. The problem “Newer writes at risk” gives the command that keeps them"_s);
         // Replications from before the guest moved to n1, or after its failover, give no age.
         for (const QDateTime &time : {trialTime(2, 40), trialTime(3, 50)})
             QVERIFY(lossAfterRunAt(time).startsWith(u"Restarted on a replica"));

@@ -10,6 +10,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/replicationverdict.h"
 #include "core/model/prediction/loadedconfig.h"
 
 #include <algorithm>

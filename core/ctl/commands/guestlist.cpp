@@ -27,6 +27,11 @@ GuestList::GuestList(const ClusterSnapshot &snapshot, const QDateTime &now)
     : m_now(now), m_guests(guestsOf(snapshot) + templatesOf(snapshot)),
       m_failures(guestFailuresOf(m_guests, snapshot, now)), m_backups(guestBackupsOf(snapshot))
 {
+    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
+        const ReplicationJob graded = assessReplicationJob(job, snapshot);
+        if (!m_replicas.contains(job.guest) || graded.state > m_replicas.value(job.guest).state)
+            m_replicas.insert(job.guest, graded);
+    }
     std::ranges::sort(m_guests, {}, &GuestView::id);
 }
 
@@ -62,6 +67,10 @@ QString GuestList::text() const
         }
         if (const GuestBackup backup = m_backups.value(guest.id); backup.failed.isValid())
             problems << QStringList{id, rendered(Message::tr("Backup failed: %1", {backup.error}))};
+        if (const ReplicationJob replica = m_replicas.value(guest.id);
+            replica.state > ReplicaState::Unknown)
+            problems << QStringList{
+                id, rendered(Message::tr("Replication: %1", {MessageList{replica.detail}}))};
     }
     return textTable(rows + templates)
         + (problems.isEmpty() ? QString() : u'\n' + textTable(problems));
@@ -101,6 +110,8 @@ void GuestList::writeDetails(JsonWriter &json, const GuestView &guest) const
     writeFailure(json, guest.id);
     json.key("lastBackup");
     writeBackup(json, guest.id);
+    if (m_replicas.contains(guest.id))
+        json.member("replicaState", word(m_replicas.value(guest.id).state));
 }
 
 QByteArray GuestList::document() const

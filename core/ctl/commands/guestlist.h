@@ -4,6 +4,7 @@
 
 #include "core/ctl/output/jsonwriter.h"
 #include "core/ctl/subcommand.h"
+#include "core/model/health/replicationjob.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
 
@@ -32,5 +33,6 @@ private:
     QList<Core::GuestView> m_guests;
     QMap<int, Core::GuestFailure> m_failures;
     QMap<int, Core::GuestBackup> m_backups;
+    QMap<int, Core::ReplicationJob> m_replicas; // the worst job of each guest
 };
 } // namespace Ctl

@@ -96,6 +96,28 @@ QString jobsSection(const ClusterSnapshot &snapshot, const QDateTime &now)
                               rows);
 }
 
+QString volumesSection(const ClusterSnapshot &snapshot, const QDateTime &now)
+{
+    TextRows rows;
+    for (const JobStatus &status : jobStatusesOf(snapshot)) {
+        for (const VolumeReplica &volume : status.graded.volumes) {
+            const auto age = volume.ageAt(now);
+            rows << QStringList{volume.volume,
+                                rendered(volumeStateName(volume.state)),
+                                volume.target.text(),
+                                age ? durationText(*age) : u"-"_s,
+                                volume.writtenSince ? sizeText(*volume.writtenSince) : u"-"_s,
+                                volume.writtenOnTarget > Bytes() ? sizeText(*volume.writtenOnTarget)
+                                                                 : u"-"_s};
+        }
+    }
+    return replicationSection(Message::tr("Replicated volumes:"),
+                              {Message::tr("Volume"), Message::tr("State"), Message::tr("Target"),
+                               Message::tr("Age"), Message::tr("Written since"),
+                               Message::tr("Only on target")},
+                              rows);
+}
+
 QString unreplicatedSection(const ClusterSnapshot &snapshot)
 {
     const QList<GuestView> guests = guestsOf(snapshot);
@@ -131,6 +153,15 @@ void writePoolStatus(JsonWriter &json, const PoolStatus &status)
 void writeJobStatus(JsonWriter &json, const JobStatus &status, const QDateTime &now)
 {
     const std::optional<PveReplicationRun> &run = status.run;
+    const auto writeVolume = [&now](JsonWriter &to, const VolumeReplica &volume) {
+        to.object({{"volume", volume.volume},
+                   {"target", volume.target},
+                   {"state", word(volume.state)},
+                   {"replicaAt", volume.takenAt.value_or(QDateTime()).toUTC()},
+                   {"ageSeconds", wholeSeconds(volume.ageAt(now))},
+                   {"writtenBytes", volume.writtenSince},
+                   {"writtenOnTargetBytes", volume.writtenOnTarget}});
+    };
     json.object({{"id", status.job.id},
                  {"vmid", status.job.guest},
                  {"source", orNull(status.source)},
@@ -144,7 +175,8 @@ void writeJobStatus(JsonWriter &json, const JobStatus &status, const QDateTime &
                  {"nextRunAt", status.nextRun.value_or(QDateTime()).toUTC()},
                  {"failures", run ? std::optional(run->failures) : std::nullopt},
                  {"error", orNull(run ? run->error : QString())},
-                 {"cause", orNull(run ? run->cause : QString())}});
+                 {"cause", orNull(run ? run->cause : QString())},
+                 {"volumes", listOf(status.graded.volumes, writeVolume)}});
 }
 
 void writeUnreplicatedGuest(JsonWriter &json, const UnreplicatedGuest &guest)
@@ -175,7 +207,8 @@ QString replicationText(const ClusterSnapshot &snapshot, const IncidentRecord *f
 {
     const Verdict data = healthOf(snapshot).data;
     QString text = rendered(data.headline) + u'\n' + poolsSection(snapshot)
-        + poolDisksSection(snapshot) + jobsSection(snapshot, now) + unreplicatedSection(snapshot);
+        + poolDisksSection(snapshot) + jobsSection(snapshot, now) + volumesSection(snapshot, now)
+        + unreplicatedSection(snapshot);
     if (failover)
         text += u'\n' + rendered(Message::tr("Last failover (%1):", {failover->from})) + u'\n'
             + dataAgesText(*failover);

@@ -14,7 +14,7 @@ struct LogContext {
     struct Guest {
         bool shouldRun = false;
         NodeName downOn = {}; // the guest's node, if it is unreachable and the guest runs nowhere
-        QMap<NodeName, QDateTime> replicas = {}; // known only while a node is offline
+        QMap<NodeName, QDateTime> replicas = {}; // the time of each node's replication snapshots
         bool isReplicated = false; // a ZFS replication job covers the guest
         bool isReplicationFailing = false;
         VmName name = {}; // set only if the guest's key is a numeric ID
@@ -28,6 +28,7 @@ struct LogContext {
     bool hasQuorumServer = false;
     QMap<QString, Guest> guests = {}; // by shortGuestName(), which the logs use too
     QList<NodeName> otherMachines = {};
+    std::optional<ConfiguredNode> quorumNode = {};
     QMap<QString, QString> drbdResources = {}; // by device: "drbd1"
 
     // The current cluster state, used to end an incident whose end is not in the logs.

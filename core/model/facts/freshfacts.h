@@ -5,6 +5,7 @@
 #include "core/model/facts/clustersnapshot.h"
 
 #include <functional>
+#include <type_traits>
 #include <vector>
 
 namespace Core
@@ -34,7 +35,17 @@ const T *freshFact(const ClusterSnapshot &snapshot, const NodeName &of, Observed
     return freshFact(machine, machine.*fact);
 }
 
-// A machine that reports a fresh fact. reportsOfFact() returns them in name order.
+// Whether the machine's /etc/pve counts as the cluster's. That of a node without quorum counts only
+// while no quorate member is reachable, and that of a reinstalled node never does.
+bool holdsClusterFiles(const Machine &machine, const ClusterSnapshot &snapshot);
+template <typename T>
+constexpr bool isFromClusterFiles
+    = std::is_same_v<
+          T,
+          GuestStorage> || std::is_same_v<T, VmPlacements> || std::is_same_v<T, BootGuests> || std::is_same_v<T, PveBackupJobs> || std::is_same_v<T, PveHaStatus>;
+
+// A machine that reports a fresh fact. reportsOfFact() returns them in name order, and takes the
+// shared files only from the machines that hold the cluster's.
 template <typename T> struct NodeFact {
     const Machine &machine;
     const T &reported;
@@ -45,7 +56,8 @@ std::vector<NodeFact<T>> reportsOfFact(const ClusterSnapshot &snapshot, Observed
 {
     std::vector<NodeFact<T>> all;
     for (const Machine &machine : snapshot.machines) {
-        if (const T *reported = freshFact(machine, machine.*fact))
+        const T *reported = freshFact(machine, machine.*fact);
+        if (reported && (!isFromClusterFiles<T> || holdsClusterFiles(machine, snapshot)))
             all.push_back({machine, *reported, (machine.*fact).evidence});
     }
     return all;

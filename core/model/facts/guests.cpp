@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/lostnode.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/secondinstance.h"
 
 #include <QSet>
@@ -29,7 +30,8 @@ template <typename Visit> void visitGuestIds(const ClusterSnapshot &snapshot, Vi
     };
     for (const Machine &machine : snapshot.machines) {
         visitAll(machine.vms.value.value_or(QList<Vm>()), &Vm::id);
-        visitAll(machine.placements.value.value_or(VmPlacements()), &VmPlacement::id);
+        if (holdsClusterFiles(machine, snapshot))
+            visitAll(machine.placements.value.value_or(VmPlacements()), &VmPlacement::id);
         visitAll(machine.running.value.value_or(RunningGuests()).ids, std::identity());
         visitAll(machine.ha.value.value_or(HaStatus()).services, &HaService::guest);
     }
@@ -78,7 +80,8 @@ void fillPlacement(GuestView &guest, const ClusterSnapshot &snapshot)
 {
     bool fresh = false;
     for (const Machine &machine : snapshot.machines) {
-        const bool better = isMachineReachable(machine) && machine.placements.known();
+        const bool better
+            = freshFact(machine, machine.placements) && holdsClusterFiles(machine, snapshot);
         // The list is const so that the loop does not detach it for every guest.
         const VmPlacements placements = machine.placements.value.value_or(VmPlacements());
         for (const VmPlacement &placement : placements) {
@@ -106,7 +109,7 @@ const GuestSettings *settingsOf(int id, const ClusterSnapshot &snapshot)
         const auto found = settings.constFind(id);
         if (found == settings.cend())
             continue;
-        if (freshFact(machine, machine.guestStorage))
+        if (freshFact(machine, machine.guestStorage) && holdsClusterFiles(machine, snapshot))
             return &*found;
         outdated = &*found;
     }
@@ -170,7 +173,7 @@ bool isProvenIdleByPacemaker(const Machine &machine, const ClusterSnapshot &snap
 
 void fillHostsAndState(GuestView &guest, const ClusterSnapshot &snapshot)
 {
-    bool allNodesReported = true;
+    bool allNodesReported = !isQuorumNode(guest.home, snapshot);
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind != MachineKind::Node)
             continue;
@@ -366,6 +369,11 @@ QList<GuestView> guestsOf(const ClusterSnapshot &snapshot)
         if (!isTemplate(id, snapshot))
             guests << guestView(id, snapshot);
     }
+    // The quorum node's own guests, such as a backup server, are not monitored.
+    guests.removeIf([&snapshot](const GuestView &guest) {
+        return !guest.highlyAvailable && guest.hosts.isEmpty()
+            && isQuorumNode(guest.home, snapshot);
+    });
     return guests;
 }
 

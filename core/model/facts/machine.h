@@ -232,6 +232,7 @@ struct Machine {
     Observed<CorosyncQuorum> corosync; // source of `quorum`
     Observed<CorosyncLinks> corosyncLinks;
     Observed<CorosyncLinkStats> corosyncLinkStats;
+    Observed<CorosyncDepartures> corosyncDepartures;
     Observed<CorosyncVersions> corosyncVersions; // source of the version in `quorum`
     Observed<QnetdClusters> qnetd; // only on the quorum server
     Observed<PveHaStatus> pveHa; // source of `ha`
@@ -243,7 +244,8 @@ struct Machine {
     Observed<PveReplicationRuns> pveReplicationRuns;
     Observed<ZfsPools> zfsPools;
     Observed<ZfsPoolReports> zfsReports; // empty while a pool is suspended
-    Observed<ZfsReplicas> zfsReplicas; // only while a node is offline, or after a failover
+    Observed<ZfsReplicas> zfsReplicas; // from 1.0's probe, only while a node is offline
+    Observed<ZfsVolumes> zfsVolumes; // not reported by that probe
     Observed<PacemakerStatus> pacemaker; // source of `ha`
     Observed<PacemakerConfig> pacemakerConfig;
     Observed<PacemakerPins> pacemakerPins;
@@ -272,6 +274,7 @@ struct Machine {
     Observed<RunningGuests> running;
     Observed<QemuStates> qemuStates;
     Observed<PveUsage> pveUsage;
+    Observed<Hypervisor> hypervisor;
     Observed<GuestNeeds> guestNeeds;
     Observed<GuestStorage> guestStorage;
     Observed<Capacity> capacity;

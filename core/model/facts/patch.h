@@ -40,6 +40,12 @@ struct AcceptedRisksFact {
     friend bool operator==(const AcceptedRisksFact &, const AcceptedRisksFact &) = default;
 };
 
+// Also applies to the whole cluster.
+struct AcceptedSettingsFact {
+    QStringList settings;
+    friend bool operator==(const AcceptedSettingsFact &, const AcceptedSettingsFact &) = default;
+};
+
 // The Machine member that stores each type of fact.
 constexpr std::tuple factMembers{&Machine::quorum,
                                  &Machine::members,
@@ -51,6 +57,7 @@ constexpr std::tuple factMembers{&Machine::quorum,
                                  &Machine::corosync,
                                  &Machine::corosyncLinks,
                                  &Machine::corosyncLinkStats,
+                                 &Machine::corosyncDepartures,
                                  &Machine::corosyncVersions,
                                  &Machine::pveHa,
                                  &Machine::pveTasks,
@@ -62,6 +69,7 @@ constexpr std::tuple factMembers{&Machine::quorum,
                                  &Machine::zfsPools,
                                  &Machine::zfsReports,
                                  &Machine::zfsReplicas,
+                                 &Machine::zfsVolumes,
                                  &Machine::pacemaker,
                                  &Machine::pacemakerPins,
                                  &Machine::cibVersions,
@@ -83,6 +91,7 @@ constexpr std::tuple factMembers{&Machine::quorum,
                                  &Machine::qemuStates,
                                  &Machine::pveUsage,
                                  &Machine::guestNeeds,
+                                 &Machine::hypervisor,
                                  &Machine::interfaces,
                                  &Machine::uptime,
                                  &Machine::volumeGroups,
@@ -99,7 +108,7 @@ constexpr std::tuple factMembers{&Machine::quorum,
                                  &Machine::pacemakerConfig};
 template <typename... T>
 std::variant<ContactFact, PowerRequestFact, MoveFact, ProvidersFact, AcceptedRisksFact,
-             PartConnections, BmcFact, Observed<T>...>
+             AcceptedSettingsFact, PartConnections, BmcFact, Observed<T>...>
 factVariantOf(const std::tuple<Observed<T> Machine::*...> &places);
 // One typed fact. An Observed with an error and no value gives the reason why the fact is unknown.
 using Fact = decltype(factVariantOf(factMembers));

@@ -7,6 +7,8 @@
 
 #include <QDateTime>
 #include <QList>
+#include <QMap>
+#include <QStringList>
 
 #include <optional>
 
@@ -69,4 +71,37 @@ struct ZfsReplica {
     friend bool operator==(const ZfsReplica &, const ZfsReplica &) = default;
 };
 using ZfsReplicas = QList<ZfsReplica>;
+
+struct ReplicationSnapshot {
+    QDateTime takenAt; // the start of its run, by the clock of the node that sent it
+    quint64 guid = 0; // the same on both nodes
+    std::optional<Bytes> writtenSince = {}; // to this node's copy of the volume
+    friend bool operator==(const ReplicationSnapshot &, const ReplicationSnapshot &) = default;
+};
+using ReplicationSnapshots = QList<ReplicationSnapshot>; // the newest first
+
+// A node's relation to a guest while its volumes were listed.
+enum class VolumeRole : quint8 {
+    Replica, // the guest is on another node
+    Owner, // has the guest, and ran its job last
+    Migrated, // has the guest, and got the job's state from the previous node
+    Unsynced, // has the guest, and no record of a successful run
+    Moving, // the guest was arriving or leaving
+};
+template <>
+inline constexpr auto enumWords<VolumeRole> = std::array{"replica", "owner", "migrated", "unsynced",
+                                                         "moving"};
+
+// The guest volumes on the ZFS storages of the queried node.
+struct ZfsVolumes {
+    QDateTime listedAt = {}; // the start of the listing, by the node's clock
+    QDateTime observedAt = {}; // the same moment by the workstation's clock; invalid if unknown
+    QStringList storages = {}; // the datasets whose volumes were listed: "rpool/data"
+    QStringList unavailableStorages = {}; // their pool is not imported, or some pool is suspended
+    QMap<QString, ReplicationSnapshots> volumes = {}; // by dataset: "rpool/data/vm-100-disk-0"
+    QMap<int, VolumeRole> roles = {}; // by guest; omits Replica
+    // Only in a predicted snapshot: the plan replicates these guests, which outdates their volumes.
+    QList<int> plannedGuests = {};
+    friend bool operator==(const ZfsVolumes &, const ZfsVolumes &) = default;
+};
 } // namespace Core

@@ -11,11 +11,8 @@ namespace
 {
 const GuestStorage *guestConfigurations(const ClusterSnapshot &snapshot)
 {
-    for (const Machine &machine : snapshot.machines) {
-        if (const GuestStorage *files = freshFact(machine, machine.guestStorage))
-            return files;
-    }
-    return nullptr;
+    const auto nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    return nodes.empty() ? nullptr : &nodes.front().reported;
 }
 } // namespace
 

@@ -11,6 +11,7 @@
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/replicationverdict.h"
 #include "core/model/health/savedcopies.h"
 #include "core/model/health/verdicts.h"
 
@@ -59,7 +60,8 @@ bool hasNoReplication(const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> nodes = nodesOf(snapshot);
     const bool reachable = std::ranges::any_of(nodes, [&snapshot](const NodeName &name) {
-        return isMachineReachable(machineOf(snapshot, name));
+        const Machine &node = machineOf(snapshot, name);
+        return isMachineReachable(node) && holdsClusterFiles(node, snapshot);
     });
     return reachable && std::ranges::all_of(nodes, [&snapshot](const NodeName &name) {
                const Machine &node = machineOf(snapshot, name);
@@ -212,6 +214,27 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
     return problems;
 }
 
+Message replicaAdvice(ReplicaState state)
+{
+    switch (state) {
+    case ReplicaState::Failing:
+    case ReplicaState::Overdue:
+        return Message::tr("Read the log of the job, fix the cause, then replicate again");
+    case ReplicaState::Missing:
+        return Message::tr("Replicate now, or wait for the next run");
+    case ReplicaState::Behind:
+    case ReplicaState::Diverged:
+        return Message::tr("Copy any data that you need from the replica, then replicate. If the "
+                           "job finds no common snapshot, remove that volume from the target");
+    case ReplicaState::Current:
+    case ReplicaState::Unknown:
+    case ReplicaState::FirstRun:
+    case ReplicaState::Disabled:
+        break;
+    }
+    return {};
+}
+
 // `downPools`: the evidence of the pools that accept no writes, which is why the jobs fail.
 Problems replicaProblems(const QList<GuestReplication> &copies, const QList<ReplicationJob> &jobs,
                          const QList<EvidenceRef> &downPools, const ClusterSnapshot &snapshot)
@@ -231,10 +254,10 @@ Problems replicaProblems(const QList<GuestReplication> &copies, const QList<Repl
         problem.evidence << downPools;
         problem.guest = job.guest;
         problem.wording = wording;
-        problem.isPassing = job.state == ReplicaState::FirstRun && run && run->running;
-        if (job.state == ReplicaState::Failing || job.state == ReplicaState::Overdue)
-            problem.nextStep
-                = Message::tr("Read the log of the job, fix the cause, then replicate again");
+        problem.isPassing
+            = (job.state == ReplicaState::FirstRun || job.state == ReplicaState::Missing) && run
+            && run->running;
+        problem.nextStep = replicaAdvice(job.state);
         problems << problem;
     }
     return problems;

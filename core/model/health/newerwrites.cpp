@@ -15,19 +15,33 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The guest's move can be reported before the job's state, which the scheduler may even discard.
-bool hasMigratedSinceReplica(const Machine &oldNode, const ZfsReplica &replica)
+// Whether `owner` has the guest, and a replication snapshot that none of its own runs accounts for.
+// A migration hands the job's state to the new node, and a failover does not.
+bool runsOnReceivedReplica(const Machine &owner, const ZfsReplica &replica)
 {
-    if (!oldNode.pveTasks.value)
+    const VmPlacements *placements = freshFact(owner, owner.placements);
+    const PveReplicationRuns *runs = freshFact(owner, owner.pveReplicationRuns);
+    const std::optional<ZfsVolumes> &listing = owner.zfsVolumes.value;
+    if (!placements || !runs
+        || (listing && listing->roles.value(replica.guest) != VolumeRole::Unsynced))
         return false;
-    return std::ranges::any_of(*oldNode.pveTasks.value, [&](const PveTask &task) {
-        if (task.guest != replica.guest || (task.type != u"qmigrate" && task.type != u"vzmigrate"))
-            return false;
-        if (task.state == PveTaskState::Running)
-            return isMachineReachable(oldNode);
-        return (task.state == PveTaskState::Succeeded || task.state == PveTaskState::Warnings)
-            && task.ended >= replica.takenAt;
-    });
+    const VmPlacement *placement = firstWith(*placements, &VmPlacement::id, replica.guest);
+    const auto madeIt = [&replica](const PveReplicationRun &run) {
+        return run.guest == replica.guest && (run.last || run.lastTry == replica.takenAt);
+    };
+    return placement && placement->node == owner.name && !firstOf(*runs, madeIt);
+}
+
+// Unset unless the amount is known for every volume.
+std::optional<Bytes> writtenOnOldNode(const GuestReplication &job, const ClusterSnapshot &snapshot)
+{
+    std::optional<Bytes> sum;
+    for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
+        if (!volume.writtenOnTarget && volume.state != VolumeState::Missing)
+            return std::nullopt;
+        sum = Bytes{sum.value_or(Bytes()).value + volume.writtenOnTarget.value_or(Bytes()).value};
+    }
+    return sum;
 }
 
 std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &node,
@@ -35,21 +49,26 @@ std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &n
                                                  const ClusterSnapshot &snapshot)
 {
     const Machine &owner = node.machine;
+    if (!runsOnReceivedReplica(owner, replica))
+        return std::nullopt;
     const GuestReplication *job
         = firstWith(node.reported.copies, &GuestReplication::guest, replica.guest);
-    const std::optional<EvidenceRef> unrecorded = evidenceOfReceivedReplica(owner, replica);
-    if (!job || !unrecorded)
+    if (!job)
         return std::nullopt;
     // The scheduler reverses the job up to a minute after the failover.
     const NodeName oldNode = job->target == owner.name ? peerOf(snapshot, owner.name) : job->target;
-    if (oldNode.isEmpty() || hasMigratedSinceReplica(machineOf(snapshot, oldNode), replica))
+    const std::optional<Bytes> written = writtenOnOldNode(*job, snapshot);
+    // The scheduler may discard the job's state during a migration.
+    if (oldNode.isEmpty() || written == Bytes()
+        || hasMigratedSince(machineOf(snapshot, oldNode), job->guest, replica.takenAt))
         return std::nullopt;
     return FailedOverGuest{
         .job = *job,
         .guestName = longGuestName(job->guest, node.reported.settings.value(job->guest).name),
         .oldNode = oldNode,
         .owner = owner.name,
-        .evidence = {owner.zfsReplicas.evidence, *unrecorded}};
+        .evidence = {owner.zfsReplicas.evidence, owner.pveReplicationRuns.evidence},
+        .written = written};
 }
 
 QString pvesrCommandsFor(const QString &action, const QList<FailedOverGuest> &all)
@@ -75,9 +94,15 @@ Problem newerWritesProblem(const FailedOverGuest &writes, const Message &advice)
                     .nextStep = advice,
                     .node = writes.oldNode,
                     .guest = writes.job.guest};
+    if (writes.written)
+        problem.consequence
+            = Message::tr("%1 failed over to its replica on %3, and %2 holds %4 of newer writes. "
+                          "The next replication or migration to %2 erases them",
+                          {writes.guestName, oldNode, writes.owner.text(), *writes.written});
     if (!writes.job.disabled)
-        problem.summary
-            = Message::tr("%1 may hold newer writes, which the next replication erases", {oldNode});
+        problem.summary = writes.written
+            ? Message::tr("%1 holds newer writes, which the next replication erases", {oldNode})
+            : Message::tr("%1 may hold newer writes, which the next replication erases", {oldNode});
     return problem;
 }
 } // namespace

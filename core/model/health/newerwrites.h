@@ -15,9 +15,11 @@ struct FailedOverGuest {
     NodeName oldNode;
     NodeName owner; // the node that has the guest now
     QList<EvidenceRef> evidence;
+    std::optional<Bytes> written = {}; // unset until the volumes of the old node have been read
 };
 
-// The guests that have failed over and have not been replicated since.
+// The guests that have failed over and have not been replicated since, unless the volumes of the
+// old node prove to have no newer writes.
 QList<FailedOverGuest> newerWritesOf(const ClusterSnapshot &snapshot);
 bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot); // whether it is one of them
 

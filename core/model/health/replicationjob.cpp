@@ -2,14 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/replicationjob.h"
 
-#include "core/base/shortlist.h"
 #include "core/model/facts/calendarevent.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
-#include "core/model/health/poolhealth.h"
-#include "core/model/health/verdicts.h"
-
-#include <QSet>
 
 #include <algorithm>
 
@@ -74,9 +69,10 @@ Message failureDetail(const ReplicationJob &graded, const PveReplicationRun &cop
 void assessJobState(ReplicationJob &graded, const GuestReplication &job,
                     const PveReplicationRun &copy)
 {
-    graded.hasReplica = copy.last.has_value();
-    if (copy.last && copy.readAt.isValid()) {
-        const std::chrono::seconds age(std::max<qint64>(copy.last->secsTo(copy.readAt), 0));
+    const std::optional<QDateTime> time = replicaTimeOf(graded, copy.last);
+    graded.hasReplica = time.has_value();
+    if (time && copy.readAt.isValid()) {
+        const std::chrono::seconds age(std::max<qint64>(time->secsTo(copy.readAt), 0));
         graded.age = age < 2min ? age : std::chrono::floor<std::chrono::minutes>(age);
     }
     if (copy.failures > 0) {
@@ -105,76 +101,74 @@ Storage storageOfDisk(const GuestDisk &disk, const GuestStorage &files)
     return storage ? *storage : Storage();
 }
 
-constexpr qsizetype guestsInHeadline = 5;
-
-Verdict currentReplicasVerdict(const QList<ReplicationJob> &jobs, const ClusterSnapshot &snapshot)
-{
-    QSet<int> guests;
-    std::chrono::milliseconds oldest{0};
-    for (const ReplicationJob &job : jobs) {
-        guests << job.guest;
-        oldest = std::max(oldest, job.age.value_or(0ms));
-    }
-    QStringList others;
-    for (const UnreplicatedGuest &other : unreplicatedGuestsOf(snapshot))
-        others << QString::number(other.guest);
-    return {VerdictState::Ok,
-            message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) replicated on schedule"), {},
-                    int(guests.size())),
-            others.isEmpty()
-                ? Message::tr("the oldest replica is %1 old", {oldest})
-                : Message::tr("the oldest replica is %1 old; local disks without a replica: %2",
-                              {oldest, shortList(others, guestsInHeadline)}),
-            {}};
-}
-
-const char *replicaHeadline(ReplicaState state)
+ReplicaState jobStateForVolume(VolumeState state)
 {
     switch (state) {
-    case ReplicaState::FirstRun:
-        return QT_TRANSLATE_NOOP("Core", "No replica yet: %1");
-    case ReplicaState::Disabled:
-        return QT_TRANSLATE_NOOP("Core", "Replication disabled: %1");
-    case ReplicaState::Overdue:
-        return QT_TRANSLATE_NOOP("Core", "Replication overdue: %1");
-    case ReplicaState::Failing:
-        return QT_TRANSLATE_NOOP("Core", "Replication failed: %1");
-    case ReplicaState::Current:
-    case ReplicaState::Unknown:
+    case VolumeState::Current:
+        return ReplicaState::Current;
+    case VolumeState::Behind:
+        return ReplicaState::Behind;
+    case VolumeState::Diverged:
+        return ReplicaState::Diverged;
+    case VolumeState::Missing:
+        return ReplicaState::Missing;
+    case VolumeState::Unknown:
         break;
     }
-    return QT_TRANSLATE_NOOP("Core", "Replication unknown: %1");
+    return ReplicaState::Unknown;
 }
 
-// The headline names the guests in the worst state; the reason also covers the less severe states.
-Verdict outdatedReplicasVerdict(QList<ReplicationJob> jobs)
+// A job that fails or is disabled keeps that state, which is the cause of its volumes' faults.
+void addWorstVolume(ReplicationJob &graded, const ClusterSnapshot &snapshot)
 {
-    constexpr qsizetype maxJobDetails = 3;
-    jobs.removeIf([](const ReplicationJob &job) { return job.state == ReplicaState::Current; });
-    std::ranges::stable_sort(jobs, std::ranges::greater(), &ReplicationJob::state);
-    const ReplicaState worst = jobs.first().state;
-    QStringList guests;
-    MessageList details;
-    for (const ReplicationJob &job : std::as_const(jobs)) {
-        const QString guest = QString::number(job.guest);
-        if (job.state == worst)
-            guests << guest;
-        const Message detail = job.state == ReplicaState::Unknown
-            ? Message::tr("unknown: %1", {MessageList{job.detail}})
-            : job.detail;
-        if (details.size() < maxJobDetails)
-            details << Message::tr("%1: %2", {guest, MessageList{detail}});
+    const VolumeReplica worst
+        = *std::ranges::max_element(graded.volumes, {}, &VolumeReplica::state);
+    const Machine &target = machineOf(snapshot, worst.target);
+    graded.evidence << target.zfsVolumes.evidence;
+    if (worst.detail.isEmpty() || graded.state == ReplicaState::FirstRun)
+        return;
+    // An unreachable node has its own problem.
+    if (worst.state == VolumeState::Unknown
+        && (graded.state != ReplicaState::Current || !isMachineReachable(target)))
+        return;
+    if (graded.state == ReplicaState::Failing || graded.state == ReplicaState::Disabled) {
+        graded.detail
+            = Message::tr("%1; %2", {MessageList{worst.detail}, MessageList{graded.detail}});
+        return;
     }
-    guests.removeDuplicates();
-    Message reason = details.takeFirst();
-    for (const Message &detail : std::as_const(details))
-        reason = Message::tr("%1; %2", {MessageList{reason}, MessageList{detail}});
-    return {worst == ReplicaState::Unknown ? VerdictState::Unknown : VerdictState::Warning,
-            message(replicaHeadline(worst), {shortList(guests, guestsInHeadline)}),
-            reason,
-            {}};
+    const ZfsVolumes *source
+        = freshFact(snapshot, replicationSourceOf(graded.guest, snapshot), &Machine::zfsVolumes);
+    const bool isNewJob = worst.state == VolumeState::Missing && source
+        && source->roles.value(graded.guest) == VolumeRole::Unsynced;
+    graded.state = isNewJob ? ReplicaState::FirstRun : jobStateForVolume(worst.state);
+    graded.detail = worst.detail;
+}
+
+void markNeglectedVolumes(ReplicationJob &graded)
+{
+    using enum ReplicaState;
+    if (graded.state != Disabled && graded.state != Overdue && graded.state != Failing)
+        return;
+    for (VolumeReplica &volume : graded.volumes) {
+        if (volume.state == VolumeState::Current && volume.writtenSince != Bytes())
+            volume.state = VolumeState::Behind;
+    }
 }
 } // namespace
+
+bool ReplicationJob::hasVolume(VolumeState wanted) const
+{
+    return firstWith(volumes, &VolumeReplica::state, wanted);
+}
+
+std::optional<QDateTime> replicaTimeOf(const ReplicationJob &job, std::optional<QDateTime> lastRun)
+{
+    if (!lastRun || job.hasVolume(VolumeState::Missing))
+        return std::nullopt;
+    for (const VolumeReplica &volume : job.volumes)
+        lastRun = std::min(*lastRun, volume.takenAt.value_or(*lastRun));
+    return lastRun;
+}
 
 QList<GuestReplication> replicationJobsOf(const ClusterSnapshot &snapshot)
 {
@@ -201,7 +195,8 @@ ReplicationJob assessReplicationJob(const GuestReplication &job, const ClusterSn
 {
     ReplicationJob graded{.guest = job.guest,
                           .detail = Message::tr("the time of the last replication to %1 is unknown",
-                                                {job.target.text()})};
+                                                {job.target.text()}),
+                          .volumes = volumeReplicasOf(job, snapshot)};
     for (const NodeFact<PveReplicationRuns> &node :
          reportsOfFact(snapshot, &Machine::pveReplicationRuns)) {
         const PveReplicationRun *copy = findJobRunTo(job.target, job.guest, node.reported);
@@ -217,6 +212,9 @@ ReplicationJob assessReplicationJob(const GuestReplication &job, const ClusterSn
             ? Message::tr("the replica is %1 old, and its job is disabled", {*graded.age})
             : Message::tr("its replication job is disabled");
     }
+    if (!graded.volumes.isEmpty())
+        addWorstVolume(graded, snapshot);
+    markNeglectedVolumes(graded);
     return graded;
 }
 
@@ -230,14 +228,20 @@ const PveReplicationRun *lastRunOf(const GuestReplication &job, const ClusterSna
     return nullptr;
 }
 
-// The source may have finished a run after its last report, so the later time is used.
+// A run may have ended after the report of either node, so the later time is used.
 std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const NodeName &source,
                                        const ClusterSnapshot &snapshot)
 {
     std::optional<QDateTime> time;
     if (const std::optional<PveReplicationRuns> &runs
         = machineOf(snapshot, source).pveReplicationRuns.value) {
-        if (const PveReplicationRun *run = findJobRunTo(node, guest, *runs))
+        const PveReplicationRun *run = findJobRunTo(node, guest, *runs);
+        const ZfsVolumes *listing = freshFact(snapshot, node, &Machine::zfsVolumes);
+        const bool isComplete = listing && listing->unavailableStorages.isEmpty();
+        if (run
+            && !(
+                isComplete
+                && hasListedSinceRun(machineOf(snapshot, node), *run, machineOf(snapshot, source))))
             time = run->last;
     }
     if (const ZfsReplicas *replicas = freshFact(snapshot, node, &Machine::zfsReplicas)) {
@@ -245,22 +249,6 @@ std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const No
             time = std::max(time, std::optional(replica->takenAt));
     }
     return time;
-}
-
-std::optional<EvidenceRef> evidenceOfReceivedReplica(const Machine &owner,
-                                                     const ZfsReplica &replica)
-{
-    const VmPlacements *placements = freshFact(owner, owner.placements);
-    const PveReplicationRuns *runs = freshFact(owner, owner.pveReplicationRuns);
-    if (!placements || !runs)
-        return std::nullopt;
-    const VmPlacement *placement = firstWith(*placements, &VmPlacement::id, replica.guest);
-    const auto madeIt = [&replica](const PveReplicationRun &run) {
-        return run.guest == replica.guest && (run.last || run.lastTry == replica.takenAt);
-    };
-    if (!placement || placement->node != owner.name || firstOf(*runs, madeIt))
-        return std::nullopt;
-    return owner.pveReplicationRuns.evidence;
 }
 
 SentReplicas replicasSentBy(const Machine &source)
@@ -287,8 +275,8 @@ LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot
         return {};
     const GuestStorage &files = nodes.front().reported;
     const GuestReplication *job = replicationJobTo(guest, target, files);
-    const bool hasReplica
-        = job && !job->disabled && assessReplicationJob(*job, snapshot).hasReplica;
+    const ReplicationJob graded
+        = job && !job->disabled ? assessReplicationJob(*job, snapshot) : ReplicationJob();
     LocalDisks disks;
     for (const GuestDisk &disk : files.disks) {
         if (disk.guest != guest)
@@ -296,6 +284,9 @@ LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot
         const Storage storage = storageOfDisk(disk, files);
         if (!isLocal(disk, storage))
             continue;
+        const QString name = disk.storage + u':' + disk.volume;
+        const VolumeReplica *volume = firstWith(graded.volumes, &VolumeReplica::volume, name);
+        const bool hasReplica = graded.hasReplica || (volume && volume->takenAt);
         if (hasReplica && isReplicable(disk, storage))
             disks.replicated << disk;
         else
@@ -342,49 +333,5 @@ QStringList volumeNamesOf(const UnreplicatedGuest &guest)
     for (const GuestDisk &disk : guest.disks)
         names << (disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume);
     return names;
-}
-
-std::optional<Verdict> replicationJobsVerdict(const QList<ReplicationJob> &jobs,
-                                              const ClusterSnapshot &snapshot)
-{
-    if (jobs.isEmpty())
-        return std::nullopt;
-    const bool allCurrent = std::ranges::all_of(
-        jobs, [](const ReplicationJob &job) { return job.state == ReplicaState::Current; });
-    Verdict verdict
-        = allCurrent ? currentReplicasVerdict(jobs, snapshot) : outdatedReplicasVerdict(jobs);
-    for (const ReplicationJob &job : jobs)
-        addEvidence(verdict.evidence, job.evidence);
-    addEvidence(verdict.evidence,
-                {reportsOfFact(snapshot, &Machine::guestStorage).front().evidence});
-    return verdict;
-}
-
-Expected<void> checkReplicationIsCurrent(const ClusterSnapshot &snapshot)
-{
-    const QList<GuestReplication> jobs = replicationJobsOf(snapshot);
-    for (const NodeName &name : nodesOf(snapshot)) {
-        const Machine &node = machineOf(snapshot, name);
-        const bool isKnown = freshFact(node, node.guestStorage)
-            && (jobs.isEmpty() || freshFact(node, node.zfsPools));
-        if (!isKnown && node.providers.contains(u"proxmoxve"))
-            return failure(
-                ErrorKind::Unreachable,
-                Message::tr("%1 has not reported its replication jobs and pools", {name.text()}));
-    }
-    QList<ReplicationJob> behind;
-    for (const GuestReplication &job : jobs) {
-        const ReplicationJob graded = assessReplicationJob(job, snapshot);
-        if (graded.state != ReplicaState::Current && graded.state != ReplicaState::Disabled)
-            behind << graded;
-    }
-    const Verdict verdict = withPoolHealth(behind.isEmpty() ? Verdict{.state = VerdictState::Ok}
-                                                            : outdatedReplicasVerdict(behind),
-                                           snapshot);
-    if (verdict.state == VerdictState::Ok)
-        return {};
-    return failure(
-        verdict.state == VerdictState::Unknown ? ErrorKind::Unreachable : ErrorKind::Stale,
-        Message::tr("%1: %2", {MessageList{verdict.headline}, MessageList{verdict.reason}}));
 }
 } // namespace Core

@@ -4,24 +4,39 @@
 
 #include "core/model/facts/clustersnapshot.h"
 #include "core/model/health/verdict.h"
+#include "core/model/health/volumereplica.h"
 
 // The storage replication of Proxmox VE: whether each job keeps its replica current.
 namespace Core
 {
 // From best to worst.
-enum class ReplicaState : quint8 { Current, Unknown, FirstRun, Disabled, Overdue, Failing };
+enum class ReplicaState : quint8 {
+    Current,
+    Unknown,
+    FirstRun,
+    Disabled,
+    Overdue,
+    Behind,
+    Diverged,
+    Missing,
+    Failing
+};
 template <>
 inline constexpr auto enumWords<ReplicaState> = std::array{"current",  "unknown", "first-run",
-                                                           "disabled", "overdue", "failing"};
+                                                           "disabled", "overdue", "behind",
+                                                           "diverged", "missing", "failing"};
 static_assert(enumWords<ReplicaState>.size() == size_t(ReplicaState::Failing) + 1);
 
 struct ReplicationJob {
     int guest = 0;
     ReplicaState state = ReplicaState::Unknown;
-    bool hasReplica = false; // a run has completed
-    std::optional<std::chrono::milliseconds> age = {}; // the age of the replica, if known
+    bool hasReplica = false; // a run has completed, and no volume is missing
+    std::optional<std::chrono::milliseconds> age = {}; // of its oldest volume, if known
     Message detail = {}; // why it is not current; for Unknown, the fact that is missing
     QList<EvidenceRef> evidence = {};
+    QList<VolumeReplica> volumes = {};
+
+    bool hasVolume(VolumeState wanted) const;
 };
 
 // Omits the jobs of deleted guests, which the scheduler skips.
@@ -30,16 +45,15 @@ QList<GuestReplication> replicationJobsOf(const ClusterSnapshot &snapshot);
 const GuestReplication *replicationJobTo(int guest, const NodeName &target,
                                          const GuestStorage &files);
 ReplicationJob assessReplicationJob(const GuestReplication &job, const ClusterSnapshot &snapshot);
+// The time of the job's oldest volume, at most `lastRun`. Unset without a run, or if one is
+// missing.
+std::optional<QDateTime> replicaTimeOf(const ReplicationJob &job, std::optional<QDateTime> lastRun);
 // The job's last run as reported by a reachable node, or null.
 const PveReplicationRun *lastRunOf(const GuestReplication &job, const ClusterSnapshot &snapshot);
 // The time of the data that `node` holds of a guest on `source`, by the clock of `source`. Uses the
 // last report of `source` even if it is unreachable. Returns nullopt if no replica is known.
 std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const NodeName &source,
                                        const ClusterSnapshot &snapshot);
-// Set if `owner` has the guest, and a replication snapshot that none of its own runs accounts for.
-// A migration hands the job's state to the new node, and a failover does not.
-std::optional<EvidenceRef> evidenceOfReceivedReplica(const Machine &owner,
-                                                     const ZfsReplica &replica);
 
 // The replicas that one node has made of its guests.
 struct SentReplicas {
@@ -71,12 +85,4 @@ struct UnreplicatedGuest {
 QList<UnreplicatedGuest> unreplicatedGuestsOf(const ClusterSnapshot &snapshot);
 Message unreplicatedReason(const UnreplicatedGuest &guest);
 QStringList volumeNamesOf(const UnreplicatedGuest &guest); // "tank:vm-100-disk-0"
-
-// One verdict on the given jobs, without their pools; nullopt if there is no job.
-std::optional<Verdict> replicationJobsVerdict(const QList<ReplicationJob> &jobs,
-                                              const ClusterSnapshot &snapshot);
-
-// Succeeds if every enabled job is on schedule and every pool that holds replicas is healthy. The
-// error is Unreachable if a fact is missing, and Stale otherwise.
-Expected<void> checkReplicationIsCurrent(const ClusterSnapshot &snapshot);
 } // namespace Core

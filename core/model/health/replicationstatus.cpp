@@ -3,8 +3,6 @@
 #include "core/model/health/replicationstatus.h"
 
 #include "core/model/facts/calendarevent.h"
-#include "core/model/facts/firstof.h"
-#include "core/model/facts/freshfacts.h"
 
 #include <algorithm>
 
@@ -43,6 +41,7 @@ JobStatus statusOfJob(const GuestReplication &job, const ClusterSnapshot &snapsh
     } else if (status.source != job.target) { // equal after a failover, until the job is reversed
         status.replicaAt = replicaTimeOn(job.target, job.guest, status.source, snapshot);
     }
+    status.replicaAt = replicaTimeOf(status.graded, status.replicaAt);
     return status;
 }
 } // namespace
@@ -76,6 +75,8 @@ Message JobStatus::details() const
 {
     if (run && !run->error.isEmpty())
         return message("%1", {run->reason()});
+    if (graded.state >= ReplicaState::Behind && graded.state <= ReplicaState::Missing)
+        return graded.detail;
     return graded.state == ReplicaState::Unknown
         ? Message::tr("unknown: %1", {MessageList{graded.detail}})
         : Message();
@@ -103,20 +104,17 @@ Message replicaStateName(ReplicaState state)
         return Message::tr("Disabled");
     case ReplicaState::Overdue:
         return Message::tr("Overdue");
+    case ReplicaState::Behind:
+        return volumeStateName(VolumeState::Behind);
+    case ReplicaState::Diverged:
+        return volumeStateName(VolumeState::Diverged);
+    case ReplicaState::Missing:
+        return volumeStateName(VolumeState::Missing);
     case ReplicaState::Failing:
         return Message::tr("Failed");
     case ReplicaState::Unknown:
         break;
     }
     return Message::tr("Unknown");
-}
-
-NodeName replicationSourceOf(int guest, const ClusterSnapshot &snapshot)
-{
-    for (const NodeFact<VmPlacements> &node : reportsOfFact(snapshot, &Machine::placements)) {
-        if (const VmPlacement *placement = firstWith(node.reported, &VmPlacement::id, guest))
-            return placement->node;
-    }
-    return {};
 }
 } // namespace Core

@@ -21,12 +21,9 @@ struct JobStatus {
     Message
     nextRunText(const QDateTime &now) const; // "Running", "in 5 min"; empty if there is none
     std::optional<std::chrono::milliseconds> duration() const; // the duration of the last attempt
-    Message details() const; // the error, or why the state is unknown; may be empty
+    Message details() const; // the error, or the fault of a volume; may be empty
 };
 // The worst first, then by guest.
 QList<JobStatus> jobStatusesOf(const ClusterSnapshot &snapshot);
 Message replicaStateName(ReplicaState state);
-
-// The node that has the guest's configuration, and so runs its jobs. Empty if unknown.
-NodeName replicationSourceOf(int guest, const ClusterSnapshot &snapshot);
 } // namespace Core

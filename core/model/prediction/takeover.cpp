@@ -9,6 +9,8 @@
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/verdicts.h"
+#include "core/model/prediction/guestfit.h"
 #include "core/model/prediction/memorycheck.h"
 #include "core/model/prediction/nodeprovisions.h"
 
@@ -29,16 +31,16 @@ void worsenOutcome(GuestFate &fate, Fate to, const char *rule, const char *why,
     fate.why = message(why, arguments);
 }
 
-void worsenOutcome(GuestFate &fate, const UnmetNeed &need)
+void worsenOutcome(GuestFate &fate, const Misfit &misfit)
 {
-    fate.evidence << need.evidence;
-    worsenOutcome(fate, need.fate, "rule 20", need.why.source, need.why.args);
-}
-
-bool hasInterface(const Machine &machine, const QString &name)
-{
-    const NetInterfaces *all = freshFact(machine, machine.interfaces);
-    return all && firstWith(*all, &NetInterface::name, name);
+    if (misfit.effect == FitEffect::StartsWithout && fate.fate == Fate::Restarts)
+        fate.why = misfit.why;
+    if (misfit.effect < FitEffect::Unchecked)
+        return;
+    if (!misfit.evidence.probe.isEmpty())
+        addEvidence(fate.evidence, {misfit.evidence});
+    worsenOutcome(fate, misfit.effect == FitEffect::PreventsStart ? Fate::StaysDown : Fate::Unknown,
+                  "rule 20", misfit.why.source, misfit.why.args);
 }
 
 GuestFate restartOutcome(const GuestView &guest, Message why)
@@ -216,13 +218,18 @@ void Takeover::checkReplicaJob(GuestFate &fate, const NodeName &to) const
         = assessReplicationJob(*replicationJobTo(fate.id, to, *m_files), m_snapshot);
     fate.evidence << job.evidence;
     const QList<Argument> arguments{to.text(), MessageList{job.detail}};
-    if (!job.hasReplica && mayHaveNewerWrites(fate.id, m_snapshot))
+    // A volume can have a replica although the source has no record of a run.
+    const bool hasAllVolumes = !job.volumes.isEmpty()
+        && std::ranges::all_of(
+            job.volumes, [](const VolumeReplica &volume) { return volume.takenAt.has_value(); });
+    if (!job.hasReplica && !job.hasVolume(VolumeState::Missing)
+        && mayHaveNewerWrites(fate.id, m_snapshot))
         worsenOutcome(fate, Fate::RestartsOnOldData, "rule 13",
                       QT_TRANSLATE_NOOP("Core", "%1 has only the data from before the failover"),
                       {to.text()});
     else if (job.state == ReplicaState::Unknown)
         worsenOutcome(fate, Fate::Unknown, "rule 13", job.detail.source, job.detail.args);
-    else if (!job.hasReplica)
+    else if (!job.hasReplica && !hasAllVolumes)
         worsenOutcome(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "%1 has no replica of the guest's disks: %2"),
                       arguments);
@@ -237,18 +244,7 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
                                  bool apart) const
 {
     const Storage storage = m_storages.value(disk.storage);
-    if (!isEnabledOn(storage, to))
-        return worsenOutcome(
-            fate, Fate::StaysDown, "rule 20",
-            QT_TRANSLATE_NOOP("Core", "storage %1 is not enabled for %2 in storage.cfg"),
-            {disk.storage, to.text()});
     const Machine &node = machineOf(m_snapshot, to);
-    if (isPoolDown(storage, node)) {
-        fate.evidence << node.zfsPools.evidence;
-        return worsenOutcome(fate, Fate::StaysDown, "rule 20",
-                             QT_TRANSLATE_NOOP("Core", "pool %1 is not available on %2"),
-                             {poolOf(storage), to.text()});
-    }
     if (hasDamagedVolume(disk.guest, storage, node)) {
         fate.evidence << node.zfsReports.evidence;
         worsenOutcome(
@@ -256,9 +252,6 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
             QT_TRANSLATE_NOOP("Core", "its replica in pool %1 on %2 has permanent data errors"),
             {poolOf(storage), to.text()});
     }
-    const std::optional<UnmetNeed> inactive = inactiveStorageOn(node, disk.storage);
-    if (isCloudInit(disk) && inactive && !resourceOfDisk(disk))
-        return worsenOutcome(fate, *inactive);
     if (isCloudInit(disk) || providesImage(node, disk))
         return;
     if (m_groupEvidence.contains(storage.volumeGroup))
@@ -281,36 +274,11 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
             fate, Fate::StaysDown, "rule 20",
             QT_TRANSLATE_NOOP("Core", "drive %1 is on local storage: %2"),
             {disk.slot, disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume});
-    if (inactive && isShared(storage))
-        return worsenOutcome(fate, *inactive);
     if (!storage.volumeGroup.isEmpty() && !isGroupOnAllNodes(storage.volumeGroup, m_snapshot))
         worsenOutcome(
             fate, Fate::Unknown, "rule 20",
             QT_TRANSLATE_NOOP("Core", "volume group %1 might not be shared by both nodes"),
             {storage.volumeGroup});
-}
-
-// A list of interfaces that lacks even the bridge in use proves nothing about the other node.
-void Takeover::checkBridges(GuestFate &fate, const NodeName &to) const
-{
-    const Machine &machine = machineOf(m_snapshot, to);
-    for (const QString &bridge : startupOf(fate.id, *m_files).settings.bridges) {
-        if (hasInterface(machine, bridge)) {
-            fate.evidence << machine.interfaces.evidence;
-            continue;
-        }
-        const bool elsewhere
-            = std::ranges::any_of(m_snapshot.machines, [&](const Machine &candidate) {
-                  return hasInterface(candidate, bridge);
-              });
-        if (elsewhere && freshFact(machine, machine.interfaces))
-            worsenOutcome(fate, Fate::StaysDown, "rule 20",
-                          QT_TRANSLATE_NOOP("Core", "%1 has no bridge %2"), {to.text(), bridge});
-        else
-            worsenOutcome(fate, Fate::Unknown, "rule 20",
-                          QT_TRANSLATE_NOOP("Core", "bridge %2 could not be checked on %1"),
-                          {to.text(), bridge});
-    }
 }
 
 GuestFate Takeover::checkAllReplicasOn(const NodeName &to, const GuestView &guest, bool apart) const
@@ -336,11 +304,12 @@ GuestFate Takeover::checkDisksOn(const NodeName &to, const GuestView &guest, boo
         return fate;
     }
     fate.evidence << m_filesEvidence;
+    for (const Misfit &misfit : misfitsOn(to, guest, *m_files, m_snapshot)) {
+        if (concernsStorage(misfit))
+            worsenOutcome(fate, misfit);
+    }
     for (const GuestDisk &disk : startupOf(guest.id, *m_files).disks)
         checkDiskOnTarget(fate, disk, to, apart);
-    for (const UnmetNeed &need :
-         unmetNeedsOn(machineOf(m_snapshot, to), guest.id, NeedGroup::Files))
-        worsenOutcome(fate, need);
     return fate;
 }
 
@@ -353,17 +322,22 @@ GuestFate Takeover::checkNetworksOn(const NodeName &to, const GuestView &guest) 
         return fate;
     }
     fate.evidence << m_filesEvidence;
-    checkBridges(fate, to);
-    const Machine &node = machineOf(m_snapshot, to);
-    for (const UnmetNeed &need : unmetNeedsOn(node, guest.id, NeedGroup::Devices))
-        worsenOutcome(fate, need);
-    for (const QString &device : startupOf(guest.id, *m_files).settings.devices) {
-        if (device.startsWith(QStringLiteral("hostpci")) && !providesDevice(node, guest.id, device))
-            worsenOutcome(fate, Fate::Unknown, "rule 20",
-                          QT_TRANSLATE_NOOP("Core", "the device for %2 could not be checked on %1"),
-                          {to.text(), device});
+    const Misfits misfits = misfitsOn(to, guest, *m_files, m_snapshot);
+    if (!m_files->settings.value(guest.id).bridges.isEmpty()
+        && !firstWith(misfits, &Misfit::aspect, FitAspect::Bridge))
+        fate.evidence << machineOf(m_snapshot, to).interfaces.evidence;
+    for (const Misfit &misfit : misfits) {
+        if (!concernsStorage(misfit))
+            worsenOutcome(fate, misfit);
     }
     return fate;
+}
+
+GuestFate Takeover::checkStartOn(const NodeName &to, const GuestView &guest) const
+{
+    const GuestFate disks = checkDisksOn(to, guest, false);
+    const GuestFate hardware = checkNetworksOn(to, guest);
+    return hardware.fate > disks.fate ? hardware : disks;
 }
 
 std::optional<Consequence> Takeover::unreplicatedDataEntry(const NodeName &lost,

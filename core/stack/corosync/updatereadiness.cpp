@@ -4,9 +4,10 @@
 
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/preflight.h"
+#include "core/model/health/fitproblems.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/replicationverdict.h"
 #include "core/model/prediction/clusterkind.h"
-#include "core/model/prediction/nodeprovisions.h"
 
 #include <algorithm>
 

@@ -6,6 +6,7 @@
 #include "core/action/steps/steps.h"
 #include "core/base/shortlist.h"
 #include "core/model/health/newerwrites.h"
+#include "core/model/health/replicationjob.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 
@@ -29,10 +30,58 @@ void warnOfErasingFailback(ActionPlan &plan, const FailedOverGuest &writes,
                          {writes.guestName, writes.oldNode.text(), rule->name}),
              "rule 13");
 }
+
+// The texts contain no figures, because a plan that changes must be confirmed again.
+void warnOfDivergedVolumes(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot)
+{
+    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
+        if (job.guest != guest)
+            continue;
+        for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
+            if (volume.state != VolumeState::Diverged)
+                continue;
+            const QList<Argument> fault{MessageList{volume.detail}};
+            warn(plan, "replica.diverged",
+                 volume.writtenOnTarget
+                     ? Message::tr("%1. This action erases them", fault)
+                     : Message::tr(
+                         "%1. Replication overwrites that volume, or fails until it is removed",
+                         fault),
+                 "rule 13", {machineOf(snapshot, volume.target).zfsVolumes.evidence});
+        }
+    }
+}
 } // namespace
+
+void expectNewerWrites(ActionPlan &plan, int guest)
+{
+    plan.job.effects << ExpectedEffect{.codes = {QStringLiteral("data.newerWrites")},
+                                       .guests = {guest},
+                                       .end = EffectEnd::Lasting};
+}
+
+void warnOfReplicaRestarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const NodeName peer = peerOf(snapshot, node);
+    QStringList names;
+    for (const GuestView &guest : guestsOn(node, snapshot)) {
+        if (!guest.highlyAvailable || localDisksOf(guest.id, peer, snapshot).replicated.isEmpty())
+            continue;
+        names << longGuestName(guest.id, guest.name);
+        expectNewerWrites(plan, guest.id);
+    }
+    if (!names.isEmpty())
+        warn(plan, "services.replica",
+             Message::tr("On %1, these guests would start from their replicas, and lose the "
+                         "changes since the last replication: %2",
+                         {peer.text(), names.join(u", ")}),
+             "rule 13");
+}
 
 void warnOfErasedWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot)
 {
+    if (!mayHaveNewerWrites(guest, snapshot))
+        return warnOfDivergedVolumes(plan, guest, snapshot);
     for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
         if (writes.job.guest != guest)
             continue;

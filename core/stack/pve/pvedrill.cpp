@@ -16,6 +16,7 @@
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/jobsteps.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/rejoinhold.h"
 
@@ -158,6 +159,7 @@ DrillMethod pveDrillMethod(ActionPlan &plan, const Verb &verb, const ClusterSnap
                    = firstWith(jobs, &GuestReplication::guest, guest.id)) {
             method.preparation.push_back(runJobStep({guest.id, job->id, node, job->target}));
             replicated << guest;
+            expectNewerWrites(plan, guest.id);
         }
     }
     if (!replicated.isEmpty())

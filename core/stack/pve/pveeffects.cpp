@@ -4,14 +4,24 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
+#include "core/stack/pve/quorumnoderules.h"
 
 namespace Core
 {
 namespace
 {
+void discardListedVolumes(int guest, ClusterSnapshot &snapshot)
+{
+    for (Machine &machine : snapshot.machines) {
+        if (machine.zfsVolumes.value)
+            machine.zfsVolumes.value->plannedGuests << guest;
+    }
+}
+
 // A replication job follows its guest, and then copies to the other node.
 void reverseReplication(const GuestView &guest, ClusterSnapshot &snapshot)
 {
+    discardListedVolumes(guest.id, snapshot);
     const NodeName host = guest.hosts.value(0);
     const NodeName peer = peerOf(snapshot, host);
     const auto reverse = [&](auto &jobs) {
@@ -34,6 +44,7 @@ void addFreshReplica(const GuestView &guest, ClusterSnapshot &snapshot)
     const LocalDisks disks = localDisksOf(guest.id, target, snapshot);
     if (disks.replicated.isEmpty() && disks.unreplicated.isEmpty())
         return;
+    discardListedVolumes(guest.id, snapshot);
     PveReplicationRun run;
     run.guest = guest.id;
     run.target = target;
@@ -48,6 +59,15 @@ void addFreshReplica(const GuestView &guest, ClusterSnapshot &snapshot)
                 [&guest](const PveReplicationRun &old) { return old.guest == guest.id; });
             *runs << run;
         }
+    }
+}
+
+void addPairRule(const ServiceName &service, ClusterSnapshot &snapshot)
+{
+    for (Machine &machine : snapshot.machines) {
+        std::optional<PveHaStatus> &status = machine.pveHa.value;
+        if (status && mayUseQuorumNode(service, *status, snapshot))
+            status->rules << pairRuleFor({service}, snapshot);
     }
 }
 
@@ -71,7 +91,10 @@ void applyPveEffects(const Verb &verb, const QList<GuestView> &guests, ClusterSn
     if (verb.kind == VerbKind::ArmHa)
         armHaDaemons(snapshot);
     const bool replicates = verb.kind == VerbKind::ProtectGuest || verb.kind == VerbKind::Replicate;
+    const bool manages = verb.kind == VerbKind::ProtectGuest || verb.kind == VerbKind::ManageGuest;
     for (const GuestView &guest : guests) {
+        if (manages && guest.service && verb.guests().contains(guest.id))
+            addPairRule(guest.service->name, snapshot);
         if (guest.hosts.size() == 1 && guest.hosts.first() != guest.home)
             reverseReplication(guest, snapshot);
         if (replicates && verb.guests().contains(guest.id))

@@ -55,17 +55,26 @@ void checkJobState(PlanDraft &draft, const GuestReplication &job, const NodeName
     draft.note("replicate.start", message("%1", {MessageList{start}}));
 }
 
+Expected<void> checkVolumesArrived(const GuestReplication &job, const ClusterSnapshot &snapshot)
+{
+    for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
+        if (!volume.detail.isEmpty())
+            return volume.state == VolumeState::Unknown ? undeterminedError(volume.detail)
+                                                        : conditionNotMetError(volume.detail);
+    }
+    return {};
+}
+
 Step replicateStep(const GuestReplication &job, const NodeName &source)
 {
     const auto run = std::make_shared<ReplicationRun>(job.guest, job.id, QList{source, job.target});
-    const Condition seesNewerReplica
-        = [run, guest = job.guest](const ClusterSnapshot &now) -> Expected<void> {
+    const Condition seesNewerReplica = [run, job](const ClusterSnapshot &now) -> Expected<void> {
         for (const NodeFact<PveReplicationRuns> &node :
              reportsOfFact(now, &Machine::pveReplicationRuns)) {
             if (firstOf(node.reported, [&](const PveReplicationRun &copy) {
-                    return copy.guest == guest && run->hasSucceeded(copy);
+                    return copy.guest == job.guest && run->hasSucceeded(copy);
                 }))
-                return {};
+                return checkVolumesArrived(job, now);
         }
         return conditionNotMetError(Message::tr("The replication has not finished yet."));
     };

@@ -7,6 +7,8 @@
 #include "core/parse/zpoolstatus.h"
 #include "core/provider/answers.h"
 
+#include <algorithm>
+
 namespace Core
 {
 using namespace Qt::StringLiterals;
@@ -29,11 +31,29 @@ QByteArray zfsPoolsScript(const MachineContext &context)
 
 QByteArray zfsReplicasScript(const MachineContext &context)
 {
-    return zfsScriptStart(context) + R"sh(grep -qs '^local:' "$pve/replication.cfg" || exit 0
-grep -qs SUSPENDED "$k"/*/state && exit 0
-exec perl -e )sh"
-        + quoted(nodeScript(u"zfs-replicas.pl"_s)) + " -- " + quoted(context.rootPrefix) + ' '
-        + quoted(context.name.text());
+    return zfsScriptStart(context) + "exec perl -e " + quoted(nodeScript(u"zfs-replicas.pl"_s))
+        + " -- " + quoted(context.rootPrefix) + ' ' + quoted(context.name.text());
+}
+
+// Recordings of release 1.0, and the read-only login that it installed, have only snapshot names.
+QList<Fact> zfsReplicaFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    Observed<ZfsVolumes> volumes;
+    if (failure || isZfsVolumeListing(result.output))
+        volumes = parseObserved(result, failure, parseZfsVolumes);
+    if (volumes.value && result.at.isValid())
+        volumes.value->observedAt = result.at.addMSecs(-result.duration.count());
+    return {parseObserved(result, failure, parseZfsReplicas), volumes};
+}
+
+// Keeps the load about the same for any number of snapshots; see docs/performance.md.
+std::chrono::milliseconds pauseAfterVolumeListing(const ProbeResult &result)
+{
+    if (result.exitCode == 0 && !result.output.isEmpty() && !isZfsVolumeListing(result.output))
+        return 5min; // the probe of release 1.0 has listed every snapshot
+    const ZfsListingSize size = sizeOfZfsListing(result.output);
+    return std::min<std::chrono::milliseconds>(size.datasets * 400ms + size.snapshots * 50ms,
+                                               15min);
 }
 } // namespace
 
@@ -59,10 +79,11 @@ QList<Probe> zfsProbes(const MachineContext &context)
     replicas.id = ProbeId(u"zfs-replicas"_s);
     replicas.source = u"zfs list -t snapshot"_s;
     replicas.script = zfsReplicasScript(context);
-    replicas.period = 5min;
+    replicas.pauseAfter = pauseAfterVolumeListing;
+    replicas.outputCap = 1024 * 1024;
     replicas.timeout = 20s;
     replicas.follows = ProbeId(u"pve-members"_s);
-    replicas.facts = parseFacts<parseZfsReplicas>;
+    replicas.facts = zfsReplicaFacts;
     replicas.refusal = QT_TRANSLATE_NOOP("Core", "The ZFS snapshots cannot be listed on %1");
     return {pools, status, replicas};
 }

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// The pools of a Proxmox VE node, and its replicas while another node is offline.
+// The pools of a Proxmox VE node, and its guest volumes with their replication snapshots.
 QList<Probe> zfsProbes(const MachineContext &context);
 } // namespace Core

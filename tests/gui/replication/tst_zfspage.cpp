@@ -120,6 +120,21 @@ class TstZfsPage : public QObject
 private slots:
     void initTestCase() { Theme().applyTo(*qApp); }
 
+    void eachVolumeHasItsState()
+    {
+        ZfsPage page;
+        const SampleCluster::Source source(
+            Testing::withListings({}, {.role = "owner"}, {.written = 409600}));
+        page.panel.show(viewOf(source.snapshot()), source, nullptr);
+        page.panel.showPage(ReplicationPanel::Volumes);
+        const TablePanel &volumes = page.panel.volumes();
+        QVERIFY(volumes.isVisible());
+        QCOMPARE(ZfsPage::cell(volumes, 0, VolumeModel::State), u"Diverged"_s);
+        QCOMPARE(ZfsPage::cell(volumes, 0, VolumeModel::OnlyOnTarget),
+                 Core::sizeText(Core::Bytes{409600}));
+        page.panel.clear();
+    }
+
     void problemsComeFirst()
     {
         ZfsPage page;
@@ -203,4 +218,6 @@ private slots:
 };
 
 BINOME_TEST(TstZfsPage)
+#include "gui/replication/volumemodel.h"
+#include "tests/unit/zfslisting.h"
 #include "tst_zfspage.moc"

@@ -97,6 +97,7 @@ private slots:
     void extraChannelsCloseAfterTheFirstRound();
     void aSlowProbeDoesNotDelayOthers();
     void absentProvidersAreNotProbed();
+    void anExpensiveProbePausesUntilItIsRequested();
     void aChangedTraceTriggersAnImmediatePoll_data();
     void aChangedTraceTriggersAnImmediatePoll();
     void aFollowerProbeRunsImmediately_data();
@@ -221,6 +222,31 @@ Providers rendezvousProviders(int all)
     return providers;
 }
 } // namespace
+
+void TstMachineProbes::anExpensiveProbePausesUntilItIsRequested()
+{
+    const auto provider = std::make_shared<FakeProvider>(u"heavy"_s, ProbeChannel::Heavy);
+    provider->period = 10min;
+    provider->makeProbes = [fake = provider.get()](const MachineContext &context) {
+        Probe expensive = fake->question(context);
+        expensive.id = ProbeId(u"expensive"_s);
+        expensive.pauseAfter = [](const ProbeResult &) { return std::chrono::milliseconds(1h); };
+        return QList{expensive, fake->question(context)};
+    };
+    ProbedMachineFixture asked(provider);
+    const auto runsOf = [&asked](const QString &id) {
+        return std::ranges::count(asked.results, ProbeId(id), &ProbeResult::probe);
+    };
+    asked.connectAndBegin();
+    QVERIFY(asked.within(20'000, [&] { return asked.probes.haveAllReplied(); }));
+    asked.clock.skippedTime = 11min;
+    QVERIFY(asked.within(20'000, [&] { return runsOf(u"heavy"_s) == 2; }));
+    QCOMPARE(runsOf(u"expensive"_s), 1);
+    asked.probes.pollAgain(ProbeId(u"expensive"_s));
+    QVERIFY(asked.within(20'000, [&] { return !asked.probes.renewing(); }));
+    QCOMPARE(runsOf(u"expensive"_s), 2);
+    QCOMPARE(runsOf(u"heavy"_s), 2);
+}
 
 void TstMachineProbes::initialHeavyProbesRunInParallel()
 {

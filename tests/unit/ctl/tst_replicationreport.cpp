@@ -71,6 +71,7 @@ private slots:
                               {u"nextRunAt"_s, u"2026-12-20T23:42:30.000Z"_s},
                               {u"failures"_s, 1},
                               {u"cause"_s, QJsonValue()},
+                              {u"volumes"_s, QJsonArray()},
                               {u"error"_s, u"no\nroute"_s}};
         QCOMPARE(json[u"jobs"][0].toObject(), job);
         QCOMPARE(json[u"unreplicated"][0][u"vmid"], 100);

@@ -72,9 +72,10 @@ private slots:
         const IncidentRecord record
             = incidentAfter({ZfsPair().snapshot(), withoutPve2(false), withoutPve2(true)});
         QCOMPARE(record.dataLoss, DataLoss::Some);
-        QCOMPARE(logText(record.dataLossDetail),
-                 u"101 restarted on data 5 min old. The old node may hold newer writes "
-                 "until replication erases them. To pause a job: pvesr disable JOB"_s);
+        QCOMPARE(
+            logText(record.dataLossDetail),
+            u"101 restarted on data 5 min old. The old node may hold newer writes "
+            "until replication erases them. The problem “Newer writes at risk” gives the command that keeps them"_s);
         QCOMPARE(record.outages.value(0).replicaAt, PvePair::at().addSecs(-300));
         QCOMPARE(incidentFromJson(incidentToJson(record))->outages, record.outages);
     }

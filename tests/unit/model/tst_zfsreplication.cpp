@@ -198,4 +198,5 @@ private slots:
 };
 
 BINOME_TEST(TstZfsReplication)
+#include "core/model/health/replicationverdict.h"
 #include "tst_zfsreplication.moc"

@@ -46,6 +46,7 @@ private slots:
         box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "SUSPENDED\n");
         box.write(u"/etc/pve/.members"_s, "\"pve2\": { \"id\": 2, \"online\": 0}\n");
         box.write(u"/etc/pve/replication.cfg"_s, "local: 100-0\n");
+        box.write(u"/etc/pve/storage.cfg"_s, "zfspool: tank\n\tpool tank\n");
         QCOMPARE(zfsFactIn<ZfsPools>(box, u"zfs-pools"_s, shell),
                  (ZfsPools{{u"tank"_s, u"SUSPENDED"_s}}));
         QCOMPARE(zfsFactIn<ZfsReplicas>(box, u"zfs-replicas"_s, shell), ZfsReplicas());
@@ -69,20 +70,30 @@ private slots:
         QVERIFY(!zfsFactIn<ZfsPools>(box, u"zfs-pools"_s, shell));
     }
 
-    void snapshotsAreListedOnlyWhileANodeIsOffline_data() { addShells(); }
-    void snapshotsAreListedOnlyWhileANodeIsOffline()
+    void theListingHasTheRoleForEachGuest_data() { addShells(); }
+    void theListingHasTheRoleForEachGuest()
     {
         QFETCH(const QString, shell);
         const Box box;
         const QString probe = u"zfs-replicas"_s;
         box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "ONLINE\n");
         box.write(u"/etc/pve/replication.cfg"_s, "local: 100-0\n");
-        box.write(u"/etc/pve/.members"_s, "\"pve2\": { \"id\": 2, \"online\": 1}\n");
-        box.command(u"zfs"_s, "echo tank/vm-100-disk-0@__replicate_100-0_2000__; echo tank@daily");
-        QCOMPARE(zfsFactIn<ZfsReplicas>(box, probe, shell), ZfsReplicas());
-        box.write(u"/etc/pve/.members"_s, "\"pve2\": { \"id\": 2, \"online\": 0}\n");
-        QCOMPARE(zfsFactIn<ZfsReplicas>(box, probe, shell),
-                 (ZfsReplicas{{100, QDateTime::fromSecsSinceEpoch(2000, Qt::UTC)}}));
+        box.write(
+            u"/etc/pve/storage.cfg"_s,
+            "zfspool: a\n\tpool tank/wiped\n\nrbd: b\n\tpool rbd\n\nzfspool: c\n\tpool usb\n");
+        box.write(u"/etc/pve/.vmlist"_s,
+                  R"("1": { "node": "hautbois" }, "2": { "node": "hautbois" },)"
+                  R"("3": { "node": "hautbois" }, "4": { "node": "b" }, "5": { "node": "b" })");
+        box.write(u"/var/lib/pve-manager/pve-replication-state.json"_s,
+                  R"({"1":{"local/b":{"error":"\"9\":}","last_node":"hautbois","last_sync":7}},)"
+                  R"("2":{"local/b":{"last_sync":7,"last_node":"b"}},)"
+                  R"("3":{"local/b":{"last_sync":0}}})");
+        box.write(u"/var/run/qemu-server/4.pid"_s, {});
+        box.command(u"date"_s, "echo 2000");
+        box.command(u"zfs"_s, "printf 'tank\\t512\\n'");
+        QCOMPARE(box.run(probe, shell).output,
+                 "volumes\t2000\nstorage\ttank/wiped\nunavailable\tusb\nguest\t1\towner\n"
+                 "guest\t2\tmigrated\nguest\t3\tunsynced\nguest\t4\tmoving\nlisted\t1\t0\n");
         box.command(u"zfs"_s, "exit 1");
         QVERIFY(!zfsFactIn<ZfsReplicas>(box, probe, shell));
     }

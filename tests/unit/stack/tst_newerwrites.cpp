@@ -141,21 +141,6 @@ private slots:
         QVERIFY(newerWritesOf(pairAfterFailover().snapshot()).isEmpty());
         QVERIFY(newerWritesOf(withListedReplica(pairAfterFailover(), "1797810000")).isEmpty());
     }
-
-    void theProbeListsReceivedSnapshotsUntilTheFirstRun()
-    {
-        const Box box;
-        const QString state = u"/var/lib/pve-manager/pve-replication-state.json"_s;
-        box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "ONLINE\n");
-        box.write(u"/etc/pve/replication.cfg"_s, "local: 101-0\n\nlocal: 102-0\n");
-        box.write(u"/etc/pve/nodes/%1/lxc/101.conf"_s.arg(machine.text()), {});
-        box.command(u"zfs"_s, R"(printf 'd@__replicate_%s__\n' 101-0_5 101-0_1797810000 102-0_5)");
-        box.write(state, pairAfterFailover().pve.copies);
-        QCOMPARE(box.run(u"zfs-replicas"_s, u"dash"_s).output, "d@__replicate_101-0_5__\n");
-        box.write(state, ZfsPair::stateFile(10));
-        box.command(u"zfs"_s, "exit 9");
-        QCOMPARE(box.run(u"zfs-replicas"_s, u"dash"_s).exitCode, 0);
-    }
 };
 
 BINOME_TEST(TstNewerWrites)
