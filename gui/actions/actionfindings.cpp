@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionfindings.h"
 
+#include "core/action/safety/verbcommand.h"
 #include "core/base/shortlist.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/widgets.h"
@@ -120,9 +121,10 @@ QVBoxLayout *ActionFindings::addRow(Tone tone, QLabel *sentence)
 
 QVBoxLayout *ActionFindings::addRow(const Core::Finding &finding)
 {
-    const QString sentence = Core::rendered(finding.text);
+    const QString sentence = Core::withClusterName(Core::rendered(finding.text), m_cluster);
     // A list of a hundred guests would push the next warning out of view.
-    QLabel *label = textLabel(Core::rendered(Core::withShortLists(finding.text)));
+    QLabel *label = textLabel(
+        Core::withClusterName(Core::rendered(Core::withShortLists(finding.text)), m_cluster));
     QVBoxLayout *text = addRow(ActionText::tone(finding.severity), label);
     if (label->text() != sentence) {
         QToolButton *showAll = linkButton();

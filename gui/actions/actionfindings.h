@@ -19,6 +19,7 @@ class ActionFindings : public QWidget
     Q_OBJECT
 public:
     explicit ActionFindings(const Theme &theme, QWidget *parent = nullptr);
+    void setClusterName(const QString &name) { m_cluster = name; } // for quoted commands
     // Shows blockers, errors and warnings, and every result that differs from `before`.
     void showProblems(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before);
     // Shows the notes, and every result that has evidence in `source`, which may be null.
@@ -32,6 +33,7 @@ private:
     void addEvidence(QVBoxLayout &row, const Core::Finding &finding, const ClusterSource &source);
 
     const Theme &m_theme;
+    QString m_cluster;
     QList<Core::EvidenceRef> m_quoted;
 };
 } // namespace Gui

@@ -51,6 +51,8 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
                     const ClusterSource *facts)
 {
     setAccessibleName(tr("Plan"));
+    for (ActionFindings *findings : {m_problems, m_details})
+        findings->setClusterName(facts ? facts->snapshot()->clusterName : QString());
     m_problems->showProblems(plan, before);
     m_tables->show(plan.tables);
     m_details->showDetails(plan, facts);

@@ -50,6 +50,8 @@ QSize TaskLine::sizeHint() const
     int width = titleWidth();
     if (m_content.kind != Kind::Idle)
         width += taskIconSize + taskGap;
+    if (m_content.kind == Kind::RunningElsewhere && m_content.fraction)
+        width += taskGap + taskBarWidth;
     if (m_content.kind == Kind::Running) // fixed, so that the buttons beside it do not move
         width += taskGap + taskBarWidth + taskGap + progressTextWidth;
     else if (!m_content.detail.isEmpty())
@@ -70,7 +72,7 @@ void TaskLine::paintEvent(QPaintEvent *)
     const Tokens &colors = m_theme.colors();
     const QRect icon(0, (height() - taskIconSize) / 2, taskIconSize, taskIconSize);
     QColor color = colors.muted;
-    if (m_content.kind == Kind::Running) {
+    if (m_content.kind == Kind::Running || m_content.kind == Kind::RunningElsewhere) {
         color = colors.text;
         tintedIcon(QStringLiteral(":/icons/play.svg"), colors.link).paint(&painter, icon);
     } else if (m_content.kind == Kind::Unresolved) {

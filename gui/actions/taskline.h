@@ -13,7 +13,7 @@ class TaskLine : public QWidget
 {
     Q_OBJECT
 public:
-    enum class Kind : quint8 { Idle, Running, Unresolved };
+    enum class Kind : quint8 { Idle, Running, RunningElsewhere, Unresolved };
     struct Content {
         Kind kind = Kind::Idle;
         QString title;

@@ -141,7 +141,7 @@ void TaskStrip::showRunning(const Task *task)
 void TaskStrip::showActionOfOther(const QString &cluster, const Core::Job &job)
 {
     showRunning(nullptr);
-    TaskLine::Content content{TaskLine::Kind::Running,
+    TaskLine::Content content{TaskLine::Kind::RunningElsewhere,
                               titleOf({.cluster = cluster, .title = Core::jobTitle(job)}),
                               Core::rendered(Core::jobStatusText(job))};
     if (job.step >= 0 && job.step < job.steps)

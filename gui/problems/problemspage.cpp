@@ -144,6 +144,8 @@ void ProblemsPage::refresh()
     m_problems = m_source ? m_source->monitor().problems() : QList<Core::TrackedProblem>();
     if (const Core::ActionPlan *plan = m_source && m_runningPlan ? m_runningPlan() : nullptr)
         noteRunningPlan(m_problems, *plan, *m_source->snapshot());
+    for (Core::TrackedProblem &tracked : m_problems)
+        insertClusterName(tracked.problem, m_source->snapshot()->clusterName);
     Core::Problems open;
     Core::Problems accepted;
     for (const Core::Problem &problem : withoutTracking(m_problems)) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/problems/problemwords.h"
 
+#include "core/action/safety/verbcommand.h"
 #include "gui/base/words.h"
 
 #include <QCoreApplication>
@@ -41,6 +42,15 @@ QString groupTitle(ProblemGroup group)
         break;
     }
     return ProblemWords::tr("Advice");
+}
+
+void insertClusterName(Core::Problem &problem, const QString &cluster)
+{
+    for (Core::Message *text : {&problem.title, &problem.consequence, &problem.nextStep}) {
+        const QString original = Core::rendered(*text);
+        if (const QString named = Core::withClusterName(original, cluster); named != original)
+            *text = Core::message("%1", {named});
+    }
 }
 
 QString problemTitle(const Core::Problem &problem)

@@ -12,6 +12,9 @@ enum class ProblemGroup : quint8 { Now, NextFailure, Advice };
 ProblemGroup groupOf(const Core::Problem &problem);
 QString groupTitle(ProblemGroup group);
 
+// Inserts the cluster name into the binomectl commands that the problem quotes. Those texts then
+// stay in the current language.
+void insertClusterName(Core::Problem &problem, const QString &cluster);
 QString problemTitle(const Core::Problem &problem);
 Tone problemTone(const Core::Problem &problem);
 Subject problemSubject(const Core::Problem &problem);

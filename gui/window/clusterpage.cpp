@@ -17,6 +17,7 @@
 #include "gui/incidents/incidentspage.h"
 #include "gui/inspector/inspector.h"
 #include "gui/problems/problemspage.h"
+#include "gui/problems/problemwords.h"
 #include "gui/replication/curvepanel.h"
 #include "gui/replication/replicationpanel.h"
 #include "gui/setup/setuppage.h"
@@ -236,7 +237,9 @@ void ClusterPage::showVerdicts()
         health.nextFailure = {.headline = progress};
     }
     m_banner->show(health);
-    const std::optional<Core::TrackedProblem> leading = cluster.monitor.leadingProblem();
+    std::optional<Core::TrackedProblem> leading = cluster.monitor.leadingProblem();
+    if (leading)
+        insertClusterName(leading->problem, cluster.view.snapshot->clusterName);
     const ActionRecord *action = m_center.runningActionOn(cluster.name);
     const auto isEffect
         = effectFilter(action ? &action->plan() : nullptr, *cluster.view.snapshot, cluster.setup());

@@ -81,6 +81,35 @@ class TstTaskStrip : public QObject
 {
     Q_OBJECT
 private slots:
+    void aColleaguesActionIsShownInFullAndCannotBeCancelled()
+    {
+        Desk desk;
+        desk.window.resize(1280, 800);
+        ClusterSnapshot busy = SampleCluster::healthy();
+        busy.machines.first().jobs.value
+            = NodeJobs{.action = Job{.intent = {.run = u"1"_s},
+                                     .state = JobState::Running,
+                                     .title = message("Stop the cluster"),
+                                     .owner = u"alice@desk"_s,
+                                     .startedAt = QDateTime::currentDateTimeUtc(),
+                                     .step = 1,
+                                     .steps = 4,
+                                     .phase = message("Shut down 101")}};
+        desk.facts.publish(busy);
+        const TaskLine::Content &line = desk.current()->content();
+        QTRY_COMPARE(line.title, u"Stop the cluster"_s);
+        QVERIFY(line.detail.startsWith(u"Run by alice@desk"));
+        QVERIFY(line.detail.endsWith(u"step 2 of 4: Shut down 101"));
+        QCOMPARE(line.fraction, std::optional(0.25));
+        constexpr int iconAndBar = 160; // px
+        const QFontMetrics metrics(desk.theme.font(TextSize::Small));
+        QTRY_VERIFY(desk.current()->width()
+                    > iconAndBar + metrics.horizontalAdvance(line.title + line.detail));
+        QVERIFY(!desk.button(u"cancelTask"_s)->isVisible());
+        desk.facts.publish(SampleCluster::healthy());
+        QTRY_COMPARE(line.title, u"No task running"_s);
+    }
+
     void aRunningActionShowsItsProgress()
     {
         Desk desk;

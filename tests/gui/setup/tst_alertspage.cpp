@@ -9,6 +9,7 @@
 #include "tests/gui/watchersample.h"
 #include "tests/testmain.h"
 
+#include <QApplication>
 #include <QComboBox>
 #include <QJsonDocument>
 #include <QLineEdit>
@@ -92,6 +93,19 @@ private slots:
                          .value()
                          .configuration,
                      watcher.configuration);
+    }
+
+    void theOauthFieldsFitALaptopScreen()
+    {
+        Gui::Theme theme;
+        theme.applyTo(*qApp);
+        TargetDialog dialog(std::nullopt, nullptr);
+        dialog.show();
+        dialog.findChild<QComboBox *>(u"login"_s)->setCurrentIndex(1);
+        const auto *field = dialog.findChild<QLineEdit *>(u"oauthScope"_s);
+        QTRY_VERIFY(field->isVisible() && dialog.height() >= dialog.minimumSizeHint().height());
+        QTRY_VERIFY(field->height() >= field->sizeHint().height());
+        QVERIFY(dialog.height() <= 740);
     }
 
     void oauthAndAPasswordReplaceEachOther()

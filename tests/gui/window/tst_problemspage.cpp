@@ -182,11 +182,13 @@ private slots:
         Core::ClusterSnapshot cluster = SampleCluster::provenSplit();
         cluster.machines.first().jobs.value
             = Core::NodeJobs{.records = {{.intent = {Core::JobKind::Drill}}}};
+        cluster.clusterName = u"pve-ha"_s;
         const ProblemsDesk desk(cluster);
         QList<Core::Remedy> requested;
         connect(&desk.page, &ProblemsPage::remedyRequested, this,
                 [&requested](const Core::Problem &problem) { requested << problem.remedy; });
         QVERIFY(desk.selectProblem(u"job.unfinished:drill"_s));
+        QVERIFY(desk.details().contains(u"binomectl jobs pve-ha resume drill"));
         desk.button(u"fixProblem"_s).click();
         desk.button(u"abandonJob"_s).click();
         QCOMPARE(requested, (QList{Core::Remedy::ResumeJob, Core::Remedy::AbandonJob}));
