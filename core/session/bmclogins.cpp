@@ -8,6 +8,10 @@
 #include "core/session/bmcaddress.h"
 #include "core/session/secretkeys.h"
 
+#include <QDir>
+#include <QFile>
+#include <QHostAddress>
+
 #include <algorithm>
 
 namespace Core
@@ -28,6 +32,17 @@ bool areAllNodesLost(const ClusterSnapshot &snapshot)
     return std::all_of(snapshot.machines.cbegin(), snapshot.machines.cend(), [](const Machine &m) {
         return m.kind != MachineKind::Node || m.contact.state == ContactState::Lost;
     });
+}
+
+// A training machine is the folder nodes/NAME of its lab, which may also hold the BMCs' password.
+// That password never leaves this computer. Empty if there is none.
+QString trainingBmcPassword(const ProfileMachine &machine, const BmcAddress &address)
+{
+    if (machine.rootPrefix.isEmpty() || !QHostAddress(address.host).isLoopback())
+        return {};
+    QFile file(QDir::cleanPath(machine.rootPrefix + QStringLiteral("/../../bmc-password")));
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readLine()).trimmed()
+                                          : QString();
 }
 } // namespace
 
@@ -80,9 +95,14 @@ void BmcLogins::loadProfileBmcs(const QList<ProfileMachine> &machines)
     for (const ProfileMachine &machine : machines) {
         const FenceLogin login{.address = bmcAddressOf(machine.bmc), .lanplus = true};
         const bool isRedfish = login.address.protocol == BmcProtocol::Redfish;
-        // The training cluster's IPMI addresses are for its setup, and have no user until then.
-        if (machine.bmc.isEmpty() || (!machine.rootPrefix.isEmpty() && !isRedfish))
+        const QString labPassword = trainingBmcPassword(machine, login.address);
+        // A bare training cluster's IPMI addresses are for its setup, and have no user until then.
+        const bool awaitsSetup
+            = !machine.rootPrefix.isEmpty() && !isRedfish && labPassword.isEmpty();
+        if (machine.bmc.isEmpty() || awaitsSetup)
             continue;
+        if (!labPassword.isEmpty() && !m_provided.contains(machine.name))
+            m_provided.insert(machine.name, labPassword);
         if (isRedfish) {
             m_redfish.insert(machine.name);
             m_bmcs.setPreferredAddress(machine.name, login.address);

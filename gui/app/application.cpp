@@ -40,8 +40,10 @@ Application::Application(Options options, QObject *parent)
 {
     // Adds a note to the features that differ or are missing on this system.
     whenLanguageChanges(&m_window, [this] {
-        const QString noTraining = Training::disabledReason();
-        m_window.welcome().setTrainingFallback(noTraining);
+        const QString noTraining = Training::disabledReason(Training::Start::Built);
+        const QString noOffice = Training::disabledReason(Training::Start::Office);
+        m_window.welcome().setTrainingFallback(noTraining, noOffice);
+        m_window.actions().setNote(ActionId::OpenOfficeTraining, noOffice);
         m_window.actions().setNote(ActionId::OpenTraining, noTraining);
         m_window.actions().setNote(ActionId::ExportPicture, svgUnavailableReason());
     });
@@ -59,12 +61,9 @@ Application::Application(Options options, QObject *parent)
 void Application::connectWindow()
 {
     WindowActions &actions = m_window.actions();
-    actions.on(ActionId::OpenTraining, *this, [this] {
-        if (!Training::program().isEmpty())
-            m_training.start();
-        else
-            m_sessions.openRecording(Training::trainingRecordingPath(Training::failover));
-    });
+    actions.on(ActionId::OpenTraining, *this, [this] { startTraining(Training::Start::Built); });
+    actions.on(ActionId::OpenOfficeTraining, *this,
+               [this] { startTraining(Training::Start::Office); });
     actions.on(ActionId::Settings, *this, [this] {
         auto *dialog = new SettingsDialog(m_settings, &m_window);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -142,12 +141,12 @@ void Application::openStartupCluster()
     else if (m_options.demo && m_options.profile == Training::proxmox)
         m_options.replay = Training::trainingRecordingPath(Training::proxmox);
     else if (m_options.demo && Training::program().isEmpty())
-        m_options.replay = Training::trainingRecordingPath(Training::failover);
+        m_options.replay
+            = Training::fallbackRecordingPath(Training::startForDemo(m_options.profile));
     if (!m_options.replay.isEmpty()) {
         m_sessions.openRecording(m_options.replay);
     } else if (m_options.demo) {
-        m_training.start(m_options.profile == Training::setup ? Training::Start::Bare
-                                                              : Training::Start::Built);
+        startTraining(Training::startForDemo(m_options.profile));
     } else if (!m_options.profile.isEmpty()) {
         m_known.open(m_options.profile);
     } else if (m_settings.value<SettingKey::OpenLastCluster>() && m_options.tour.isEmpty()) {
@@ -175,20 +174,46 @@ void Application::showStartupProblems()
 
 // ---- the training cluster
 
-void Application::openTraining(const QString &profile)
+void Application::startTraining(Training::Start start)
 {
-    const auto open = [this, profile] {
+    if (Training::program().isEmpty())
+        return m_sessions.openRecording(Training::fallbackRecordingPath(start));
+    if (Training::clusterOf(start) != m_window.exercises().cluster()) {
+        if (const OpenCluster *other = m_window.clusters().training()) {
+            m_notices.showNotice(tr("Only one training cluster can run at a time. Close %1 from "
+                                    "the Cluster menu, then try again.")
+                                     .arg(other->name));
+            return;
+        }
+        m_lab.run({});
+        m_window.trial().forget();
+    }
+    m_training.start(start);
+}
+
+void Application::openTraining(const QString &profile, Training::Start start)
+{
+    const auto open = [this, profile, start] {
+        m_window.exercises().setCluster(Training::clusterOf(start));
         m_window.setTrainingCluster(m_known.open(profile));
         if (!m_options.demo)
             m_window.showPanel(QStringLiteral("training"));
-        else if (m_options.profile == Training::setup)
+        else if (start == Training::Start::Bare)
             m_window.showPanel(QStringLiteral("setup"));
     };
     const auto loaded = Core::loadProfile(profile);
     if (!loaded)
         return open(); // reports the error
-    if (m_options.demo && m_options.profile == Training::setup)
-        return open(); // a new cluster has no history
+    // The exercises must never appear on a real cluster.
+    if (const QString file = m_sessions.fileOf(loaded->profile.name);
+        !file.isEmpty() && file != loaded->path) {
+        m_notices.showNotice(
+            tr("The training cluster has the same name as %1. Close that cluster, then try again.")
+                .arg(loaded->profile.name));
+        return;
+    }
+    if (start != Training::Start::Built)
+        return open(); // the sample history describes a DRBD cluster in service
     // The session reports a history file that cannot be used.
     Core::whenDone(Core::writeSampleHistory(Core::historyPath(loaded->profile.name),
                                             Core::incidentsPath(loaded->profile.name),

@@ -29,7 +29,8 @@ private:
     void connectWindow();
     void connectNotifications();
     void connectTraining();
-    void openTraining(const QString &profile);
+    void startTraining(Training::Start start);
+    void openTraining(const QString &profile, Training::Start start);
     void followSettings();
     void openStartupCluster();
     void raiseMainWindow();

@@ -54,11 +54,11 @@ Options parseStartupOptions(const QStringList &arguments)
 {
     const QStringList languages = Core::settingRow(Core::SettingKey::Language).words;
     const QStringList themes = Core::settingRow(Core::SettingKey::Theme).words;
-    const QCommandLineOption demo(QStringLiteral("demo"),
-                                  Text::tr("Open the training cluster. With the argument "
-                                           "\"proxmox\" or \"pacemaker\", play a recording of such "
-                                           "a cluster. With \"setup\", open a "
-                                           "training cluster that is not set up yet."));
+    const QCommandLineOption demo(
+        QStringLiteral("demo"),
+        Text::tr("Open the Proxmox VE 3 training cluster. With the argument \"office\", open the "
+                 "Proxmox VE 9 one. With \"proxmox\" or \"pacemaker\", play a recording of such a "
+                 "cluster. With \"setup\", open a training cluster that is not set up yet."));
     const QCommandLineOption tour(
         QStringLiteral("tour"),
         Text::tr("Save a screenshot of every page in each language and theme, then exit."),

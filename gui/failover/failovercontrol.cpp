@@ -5,6 +5,7 @@
 #include "core/action/node/lastdrill.h"
 #include "core/incidents/failoverproofs.h"
 #include "core/model/prediction/failuremodel.h"
+#include "core/stack/pve/clustertasks.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
@@ -39,7 +40,7 @@ void FailoverControl::show(const QString &name, const ClusterView &view,
     m_name = name;
     m_view = view;
     m_source = &source;
-    m_training = training;
+    m_usesTrials = training && !Core::isProxmoxVe4OrLater(*view.snapshot);
     updateOffers();
 }
 
@@ -47,9 +48,9 @@ void FailoverControl::updateOffers()
 {
     m_page.show(m_view, *m_source);
     // One trial at a time: each one restores the cluster at its end.
-    m_topology.whatIf().setTrialAvailable(m_training && !m_trial->isTrialRunning());
+    m_topology.whatIf().setTrialAvailable(m_usesTrials && !m_trial->isTrialRunning());
     m_topology.whatIf().setDrillAvailable(
-        !m_training && Core::hasVerb(Core::VerbKind::DrillPowerLoss, *m_view.snapshot));
+        !m_usesTrials && Core::hasVerb(Core::VerbKind::DrillPowerLoss, *m_view.snapshot));
 }
 
 void FailoverControl::simulate(const QList<Core::Failure> &failures)
@@ -61,10 +62,10 @@ void FailoverControl::simulate(const QList<Core::Failure> &failures)
 
 void FailoverControl::startDrill(const QList<Core::Failure> &failures)
 {
-    if (!m_source || (m_training && m_trial->isTrialRunning()))
+    if (!m_source || (m_usesTrials && m_trial->isTrialRunning()))
         return;
     const std::optional<Core::Verb> verb = Core::drillOf(failures);
-    if (m_training) {
+    if (m_usesTrials) {
         const Core::FailureModel model(*m_view.snapshot, m_view.replication);
         m_trial->begin(model.predict(failures), *m_view.snapshot, m_source->now());
         m_trialShown = true;
@@ -72,7 +73,7 @@ void FailoverControl::startDrill(const QList<Core::Failure> &failures)
     }
     // A drill is real, so it must not appear under the simulation's heading.
     m_topology.setWhatIf(false);
-    if (m_training)
+    if (m_usesTrials)
         emit topologyRequested();
     else if (verb)
         openPlan(*verb);
@@ -107,7 +108,7 @@ DrillStatus FailoverControl::drillStatus(const QList<Core::Failure> &failures) c
     if (proof && loggedDrill)
         Core::addDrillResult(*proof, loggedDrill->at, loggedDrill->result);
     const QString proved = proof ? Core::rendered(Core::sentenceOf(*proof)) : QString();
-    if (m_training) {
+    if (m_usesTrials) {
         const DrillStatus trial = trialStatus(failures);
         return {trial.offer, trial.text.isEmpty() ? proved : trial.text};
     }
@@ -140,7 +141,7 @@ DrillStatus FailoverControl::trialStatus(const QList<Core::Failure> &failures) c
 
 bool FailoverControl::hasFacts() const
 {
-    return m_topology.isWhatIf() || (m_training && m_trialShown);
+    return m_topology.isWhatIf() || (m_usesTrials && m_trialShown && m_trial->wasTrialStarted());
 }
 
 InspectorFacts FailoverControl::facts() const

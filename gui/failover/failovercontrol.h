@@ -18,7 +18,7 @@ class TopologyPanel;
 class Trial;
 
 // Opens simulations and starts drills, for the Failover page and for the topology. A drill is a
-// plan on a real cluster and a Trial on the training cluster. Main thread.
+// Trial on the Proxmox VE 3 training cluster and a plan on any other. Main thread.
 class FailoverControl : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,7 @@ private:
     QString m_name;
     ClusterView m_view;
     QPointer<const ClusterSource> m_source;
-    bool m_training = false;
+    bool m_usesTrials = false;
     bool m_trialShown = false;
 };
 } // namespace Gui

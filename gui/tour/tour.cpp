@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tour/tour.h"
 
+#include "core/stack/pve/clustertasks.h"
 #include "gui/configuration/confcomparepage.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/configuration/confrecipes.h"
@@ -167,8 +168,9 @@ void Tour::addWindowSteps()
     addWindow(QStringLiteral("welcome"), [this] { m_window.setCurrentCluster({}); });
     if (m_cluster.isEmpty())
         return;
+    const ClusterView &view = m_window.clusters().current()->view;
     for (const Panel &page : Panel::all()) {
-        if (page.needsProxmoxVe) // the training cluster runs Proxmox VE 3
+        if (!page.appliesTo(view))
             continue;
         addWindow(page.id, [this, panel = page.id] {
             m_window.setCurrentCluster(m_cluster);
@@ -179,9 +181,8 @@ void Tour::addWindowSteps()
         });
     }
     addConfigurationSteps();
-    addGraphSteps();
-    addWindow(QStringLiteral("policies"),
-              [this] { m_window.replication().showPage(ReplicationPanel::Policies); });
+    if (!view.replication.isEmpty())
+        addDrbdSteps();
     addWindow(QStringLiteral("whatif"), [this] {
         m_window.showPanel(MainWindow::panelIds().first());
         m_window.topology().setWhatIf(true);
@@ -227,8 +228,8 @@ void Tour::addConfigurationSteps()
     addConfigurationStep(QStringLiteral("configuration-text"), 0);
 }
 
-// The graphs at a short and a long range, and the rate of one resource.
-void Tour::addGraphSteps()
+// The graphs at a short and a long range, the rate of one resource, and the policies.
+void Tour::addDrbdSteps()
 {
     const auto add = [&](const QString &name, int range, CurveGroup group) {
         addWindow(
@@ -248,6 +249,8 @@ void Tour::addGraphSteps()
     add(QStringLiteral("curves-1h"), 2, CurveGroup::OutOfSync);
     add(QStringLiteral("curves-30d"), 6, CurveGroup::OutOfSync);
     add(QStringLiteral("curves-rate"), 1, CurveGroup::ResyncRate);
+    addWindow(QStringLiteral("policies"),
+              [this] { m_window.replication().showPage(ReplicationPanel::Policies); });
 }
 
 void Tour::addDialogSteps()
@@ -299,6 +302,8 @@ void Tour::addActionSteps()
     run("run-done", Moment::Done);
     run("run-notconfirmed", Moment::NotConfirmed);
     addDialog("tasks", [this] { return TourActions::tasks(m_window); });
+    if (Core::isProxmoxVe4OrLater(*m_window.source()->snapshot()))
+        return; // the other dialogs are for cluster.conf and DRBD
     const auto recipe = [this](const char *name, ConfRecipeId id) {
         addDialog(name, [this, id] {
             ConfPanel *panel = m_window.configuration();

@@ -40,7 +40,7 @@ private:
     void addPageStep(const QString &page);
     void addConfigurationStep(const QString &name, int page);
     void addWindowSteps();
-    void addGraphSteps();
+    void addDrbdSteps();
     void addConfigurationSteps();
     void addDialogSteps();
     void addActionSteps();

@@ -41,17 +41,24 @@ struct ExerciseAnswer {
     const char *explanation; // untranslated; why it is right or wrong
 };
 
+// A state in which an exercise cannot start, although the cluster is healthy.
+struct StartObstacle {
+    const char *text; // untranslated; says what to do
+    bool (*applies)(const LabTruth &truth);
+};
+
 // A training scenario: its incident, its goal and its checks.
 struct Exercise {
     const char *id;
     const char *title; // untranslated
     const char *goal; // untranslated
-    QList<LabStep> start;
+    QList<LabStep> start; // empty for routine work
     QList<Hint> hints;
     QList<Check> checks;
     const char *question = ""; // untranslated; may be empty
     QList<ExerciseAnswer> answers = {};
     int right = -1; // index of the correct answer
+    QList<StartObstacle> obstacles = {};
 };
 QString exerciseText(const char *source); // translates into the current language
 // A command line for a local shell that carries out the hint.

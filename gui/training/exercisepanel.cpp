@@ -57,9 +57,6 @@ QWidget *column(std::initializer_list<LayoutEntry> parts)
 ExercisePanel::ExercisePanel(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_list(new QListWidget(this))
 {
-    m_runs.resize(exercises().size());
-    for (qsizetype i = 0; i < exercises().size(); ++i)
-        m_list->addItem(QString());
     setFocusProxy(m_list);
     wrapItems(*m_list);
     m_list->setMinimumWidth(216);
@@ -68,6 +65,27 @@ ExercisePanel::ExercisePanel(const Theme &theme, QWidget *parent)
     setLayout(hbox({{m_list, 2}, {m_details, 8}}, 12, {8, 0, 8, 4}));
     connect(&theme, &Theme::changed, this, &ExercisePanel::fill);
     connect(m_list, &QListWidget::currentRowChanged, this, &ExercisePanel::choose);
+    listExercises();
+}
+
+void ExercisePanel::setCluster(LabCluster cluster)
+{
+    if (std::exchange(m_cluster, cluster) == cluster)
+        return;
+    m_labStatus.reset();
+    m_view = {};
+    m_current = -1;
+    m_solvedUnseen = false;
+    listExercises();
+    emit pollingRequested(isVisible());
+}
+
+void ExercisePanel::listExercises()
+{
+    m_chosen = 0;
+    m_runs = QList<Run>(exercises(m_cluster).size());
+    m_list->clear();
+    m_list->addItems(QStringList(m_runs.size(), QString()));
     m_list->setCurrentRow(0);
     retranslate();
 }
@@ -104,6 +122,7 @@ void ExercisePanel::show(const ClusterView &view)
 
 void ExercisePanel::setLabStatus(const LabTruth &truth)
 {
+    setCluster(truth.cluster);
     m_labStatus = truth;
     m_errorText.clear();
     evaluateChecks();
@@ -138,7 +157,7 @@ ExercisePanel::Goals ExercisePanel::goals() const
     Goals current{isInProgress() ? tr("Exercise %1").arg(m_current + 1)
                                  : tr("Exercise %1 solved").arg(m_current + 1),
                   {}};
-    const QList<Check> &checks = exercises()[m_current].checks;
+    const QList<Check> &checks = exercises(m_cluster)[m_current].checks;
     for (qsizetype i = 0; i < checks.size(); ++i)
         current.list << Goal{exerciseText(checks[i].text),
                              m_runs[m_current].progress.done.value(i)};
@@ -152,6 +171,7 @@ void ExercisePanel::start()
     m_current = m_chosen;
     run() = {};
     run().started = true;
+    evaluateChecks();
     fill();
     emit pollingRequested(true);
     emit startRequested(exercise().start);
@@ -162,7 +182,7 @@ void ExercisePanel::evaluateChecks()
     if (!isInProgress() || !m_labStatus || !m_view.snapshot)
         return;
     Run &current = m_runs[m_current];
-    const Progress now = evaluateProgress(exercises()[m_current], current.progress,
+    const Progress now = evaluateProgress(exercises(m_cluster)[m_current], current.progress,
                                           {*m_labStatus, m_view, current.answer});
     if (now == current.progress)
         return;
@@ -179,8 +199,13 @@ QString ExercisePanel::startDisabledReason() const
 {
     if (!m_labStatus)
         return tr("The training cluster has not responded yet.");
-    return isLabHealthy(*m_labStatus) ? QString()
-                                      : tr("An exercise needs a healthy cluster. Repair it first.");
+    if (!isLabHealthy(*m_labStatus))
+        return tr("An exercise needs a healthy cluster. Repair it first.");
+    for (const StartObstacle &obstacle : exercise().obstacles) {
+        if (obstacle.applies(*m_labStatus))
+            return exerciseText(obstacle.text);
+    }
+    return {};
 }
 
 QString ExercisePanel::verdict() const
@@ -198,6 +223,8 @@ QString ExercisePanel::verdict() const
 void ExercisePanel::fill()
 {
     m_goal->setText(exerciseText(exercise().goal));
+    m_start->setText(exercise().start.isEmpty() ? tr("Start the exercise")
+                                                : tr("Start the incident"));
     m_start->setEnabled(startDisabledReason().isEmpty());
     fillQuestion();
     fillHints();
@@ -282,13 +309,12 @@ void ExercisePanel::fillChecks()
 
 void ExercisePanel::retranslate()
 {
-    for (int i = 0; i < exercises().size(); ++i) {
-        const QString title = exerciseText(exercises()[i].title);
+    for (int i = 0; i < exercises(m_cluster).size(); ++i) {
+        const QString title = exerciseText(exercises(m_cluster)[i].title);
         m_list->item(i)->setText(m_runs[i].solved ? tr("%1. %2 — solved").arg(i + 1).arg(title)
                                                   : tr("%1. %2").arg(i + 1).arg(title));
     }
     m_list->setAccessibleName(tr("Exercises"));
-    m_start->setText(tr("Start the incident"));
     m_hint->setToolTip(tr("Shows the next hint. The last hints contain the solution"));
     fill();
 }

@@ -24,6 +24,9 @@ class ExercisePanel : public QWidget
     Q_OBJECT
 public:
     explicit ExercisePanel(const Theme &theme, QWidget *parent = nullptr);
+    // Lists the exercises of that cluster. Changing the cluster discards all progress.
+    void setCluster(LabCluster cluster);
+    LabCluster cluster() const { return m_cluster; }
     void show(const ClusterView &view); // the latest view of the training cluster
     void setLabStatus(const LabTruth &truth);
     void showLabError(const QString &sentence); // shows why the lab could not be queried
@@ -62,8 +65,9 @@ private:
         int answer = -1;
         Progress progress;
     };
-    const Exercise &exercise() const { return exercises()[m_chosen]; }
+    const Exercise &exercise() const { return exercises(m_cluster)[m_chosen]; }
     Run &run() { return m_runs[m_chosen]; }
+    void listExercises();
     QWidget *buildText();
     QWidget *buildChecks();
     void start();
@@ -79,6 +83,7 @@ private:
 
     const Theme &m_theme;
     QString m_program;
+    LabCluster m_cluster = LabCluster::Article;
     ClusterView m_view;
     std::optional<LabTruth> m_labStatus;
     QList<Run> m_runs;

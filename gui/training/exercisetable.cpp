@@ -4,13 +4,15 @@
 
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/verdicts.h"
+#include "gui/training/officeexercises.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
 
-// The five exercises. The hints name Binôme's buttons first, then the commands that do the same. A
-// lab test solves each with those commands, which also restore the cluster for the next one.
+// The exercises of the Article cluster. The hints name Binôme's buttons first, then the commands
+// that do the same. A lab test solves each with those commands, which also restore the cluster for
+// the next one.
 namespace Gui
 {
 namespace
@@ -270,8 +272,10 @@ Exercise Incidents::networkLossExercise()
 }
 } // namespace
 
-const QList<Exercise> &exercises()
+const QList<Exercise> &exercises(LabCluster cluster)
 {
+    if (cluster == LabCluster::Office)
+        return officeExercises();
     static const QList<Exercise> all{
         Incidents::replicationLossExercise(), Incidents::powerLossExercise(),
         Incidents::splitBrainExercise(), Incidents::quorumServerExercise(),

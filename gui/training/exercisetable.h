@@ -6,5 +6,5 @@
 
 namespace Gui
 {
-const QList<Exercise> &exercises();
+const QList<Exercise> &exercises(LabCluster cluster = LabCluster::Article);
 } // namespace Gui

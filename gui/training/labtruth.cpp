@@ -24,6 +24,8 @@ LabMachine parseLabMachine(const QJsonObject &statusJson)
     machine.address = statusJson["address"_L1].toString();
     machine.port = statusJson["port"_L1].toInt();
     machine.plugged = statusJson["mains"_L1].toBool(true);
+    machine.inMaintenance = statusJson["maintenance"_L1].toBool();
+    machine.upToDate = statusJson["upToDate"_L1].toBool();
     return machine;
 }
 
@@ -46,6 +48,8 @@ Core::Expected<LabTruth> parseLabStatus(const QByteArray &json)
                              Core::Message::tr("binome-lab returned invalid JSON"),
                              QString::fromUtf8(json.left(200)));
     LabTruth truth;
+    if (root["cluster"_L1].toString() == "office"_L1)
+        truth.cluster = LabCluster::Office;
     truth.folder = root["dir"_L1].toString();
     for (const QJsonValue machine : root["machines"_L1].toArray())
         truth.machines.insert(machine["name"_L1].toString(), parseLabMachine(machine.toObject()));
@@ -57,7 +61,12 @@ Core::Expected<LabTruth> parseLabStatus(const QByteArray &json)
         const bool runs = guest["state"_L1].toString() == "running"_L1;
         truth.guests.insert(guest["vmid"_L1].toInt(),
                             runs ? guest["node"_L1].toString() : QString());
+        if (guest["replicated"_L1].toBool())
+            truth.replicated << guest["vmid"_L1].toInt();
     }
+    for (const QJsonValue service : root["services"_L1].toArray())
+        truth.haStates.insert(service["name"_L1].toString().section(u':', 1).toInt(),
+                              service["state"_L1].toString());
     return truth;
 }
 
@@ -75,11 +84,39 @@ bool allGuestsRun(const LabTruth &truth)
                         [](const QString &node) { return node.isEmpty(); });
 }
 
+bool allHaGuestsRun(const LabTruth &truth)
+{
+    return !truth.haStates.isEmpty()
+        && std::ranges::all_of(truth.haStates.keys(), [&truth](int guest) {
+               return truth.haStates[guest] == "started"_L1 && !truth.guests[guest].isEmpty();
+           });
+}
+
+bool allHaGuestsAreReplicated(const LabTruth &truth)
+{
+    return !truth.haStates.isEmpty()
+        && std::ranges::all_of(truth.haStates.keys(),
+                               [&truth](int guest) { return truth.replicated.contains(guest); });
+}
+
+bool areBothNodesInService(const LabTruth &truth)
+{
+    const auto isInService = [](const LabMachine &node) {
+        return node.up && node.members == 2 && !node.inMaintenance;
+    };
+    return isInService(truth.machines["node1"_L1]) && isInService(truth.machines["node2"_L1]);
+}
+
 bool isLabHealthy(const LabTruth &truth)
 {
     const bool machines
         = std::all_of(truth.machines.cbegin(), truth.machines.cend(),
                       [](const LabMachine &machine) { return machine.up && machine.victims == 0; });
-    return machines && truth.cut.isEmpty() && areReplicasInSync(truth) && allGuestsRun(truth);
+    if (!machines || !truth.cut.isEmpty())
+        return false;
+    if (truth.cluster == LabCluster::Office)
+        return areBothNodesInService(truth) && allHaGuestsRun(truth)
+            && allHaGuestsAreReplicated(truth);
+    return areReplicasInSync(truth) && allGuestsRun(truth);
 }
 } // namespace Gui

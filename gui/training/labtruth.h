@@ -9,6 +9,9 @@
 
 namespace Gui
 {
+// Article runs Proxmox VE 3 with DRBD, and Office runs Proxmox VE 9 with ZFS replication.
+enum class LabCluster : quint8 { Article, Office };
+
 // The actual state of the training cluster, from `binome-lab status --json` (docs/lab.md). It is
 // independent of the console's snapshot, so a wrong snapshot cannot solve an exercise.
 struct LabMachine {
@@ -19,6 +22,8 @@ struct LabMachine {
     QString address;
     int port = 0; // SSH port
     bool plugged = true; // it has mains power
+    bool inMaintenance = false;
+    bool upToDate = false; // no package is pending, and the newest kernel is running
 };
 struct LabCopy { // a side of a DRBD resource
     bool primary = false;
@@ -26,16 +31,22 @@ struct LabCopy { // a side of a DRBD resource
     qint64 outOfSyncKiB = 0;
 };
 struct LabTruth {
+    LabCluster cluster = LabCluster::Article;
     QString folder;
     QMap<QString, LabMachine> machines;
     QSet<QString> cut; // links: "drbd", "lan:node1"
     QList<LabCopy> copies;
     QMap<int, QString> guests; // the node of each guest; empty if it is not running
+    QSet<int> replicated; // guests whose ZFS replica is complete, and whose last job succeeded
+    QMap<int, QString> haStates; // of the guests under HA: "started"
 };
 Core::Expected<LabTruth> parseLabStatus(const QByteArray &json);
 
 bool areReplicasInSync(const LabTruth &truth); // checks both sides of every resource
 bool allGuestsRun(const LabTruth &truth);
+bool allHaGuestsRun(const LabTruth &truth);
+bool allHaGuestsAreReplicated(const LabTruth &truth);
+bool areBothNodesInService(const LabTruth &truth); // members, and not in maintenance
 // Whether the cluster is fully healthy, so that an exercise may begin.
 bool isLabHealthy(const LabTruth &truth);
 } // namespace Gui

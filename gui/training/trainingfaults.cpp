@@ -18,7 +18,8 @@ struct LabCable {
     QString reconnectTitle;
 };
 
-LabCable labCableOf(const Core::Link &link, const Core::ClusterSnapshot &snapshot)
+LabCable labCableOf(const Core::Link &link, const Core::ClusterSnapshot &snapshot,
+                    LabCluster cluster)
 {
     const auto onEachNode = [&snapshot](const QString &prefix) {
         QStringList names;
@@ -28,9 +29,10 @@ LabCable labCableOf(const Core::Link &link, const Core::ClusterSnapshot &snapsho
     };
     switch (link.kind) {
     case Core::LinkKind::ClusterNetwork:
-        return {{u"lan"_s},
-                onEachNode(u"lan:"_s),
-                TrainingFaults::tr("Cut the cluster link"),
+        // On Office, corosync has a second link on the direct cable.
+        return {cluster == LabCluster::Office ? QStringList{u"lan"_s, u"sync"_s}
+                                              : QStringList{u"lan"_s},
+                onEachNode(u"lan:"_s), TrainingFaults::tr("Cut the cluster link"),
                 TrainingFaults::tr("Reconnect the cluster link")};
     case Core::LinkKind::Replication:
         return {{u"drbd"_s},
@@ -72,10 +74,11 @@ void TrainingFaults::setStatus(const LabTruth &status)
     QMap<QString, bool> plugged;
     for (auto machine = status.machines.cbegin(); machine != status.machines.cend(); ++machine)
         plugged.insert(machine.key(), machine->plugged);
-    if (plugged == m_plugged && status.cut == m_cut)
+    if (plugged == m_plugged && status.cut == m_cut && status.cluster == m_cluster)
         return;
     m_plugged = plugged;
     m_cut = status.cut;
+    m_cluster = status.cluster;
     emit changed();
 }
 
@@ -88,7 +91,7 @@ void TrainingFaults::follow(const Core::ClusterSnapshot &snapshot)
 FaultOffer TrainingFaults::offerFor(const Core::Link &link,
                                     const Core::ClusterSnapshot &snapshot) const
 {
-    const LabCable cable = labCableOf(link, snapshot);
+    const LabCable cable = labCableOf(link, snapshot, m_cluster);
     QList<LabStep> steps;
     for (const QString &name : cable.cuts + cable.alsoBrokenBy) {
         if (m_cut.contains(name))
@@ -110,8 +113,10 @@ QList<FaultOffer> TrainingFaults::offers(const Core::ClusterSnapshot &snapshot) 
         if (m_plugged.contains(machine.name.text()))
             all << plugOffer(machine.name, m_plugged.value(machine.name.text()));
     }
-    for (const Core::Link &link : snapshot.links)
-        all << offerFor(link, snapshot);
+    for (const Core::Link &link : snapshot.links) {
+        if (link.kind != Core::LinkKind::ThirdVote) // a QDevice has no cable of its own
+            all << offerFor(link, snapshot);
+    }
     return all;
 }
 } // namespace Gui

@@ -43,6 +43,7 @@ private:
 
     QMap<QString, bool> m_plugged; // by machine; empty if the status is unknown
     QSet<QString> m_cut;
+    LabCluster m_cluster = LabCluster::Article;
     QList<Core::Link> m_links;
 };
 } // namespace Gui

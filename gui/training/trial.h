@@ -12,7 +12,7 @@
 
 namespace Gui
 {
-// A drill on the training cluster: causes the failure, compares the outcome with the prediction,
+// A drill on the Article cluster: causes the failure, compares the outcome with the prediction,
 // and restores the cluster at the end. Main thread.
 class Trial : public QObject
 {
@@ -22,6 +22,7 @@ public:
     void begin(const Core::Prediction &prediction, const Core::ClusterSnapshot &now,
                const QDateTime &at);
     void follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at);
+    void forget() { m_drill.reset(); } // for a cluster that no longer exists
     bool wasTrialStarted() const { return m_drill.has_value(); } // whether a trial has been started
     bool isTrialRunning() const { return m_drill && !m_drill->isOver(); }
     // The latest drill, or null.

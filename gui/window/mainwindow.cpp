@@ -135,6 +135,8 @@ void MainWindow::connectParts()
     connect(m_actions, &WindowActions::refused, m_whyNotice, &WhyNotice::showRefusal);
     connect(m_welcome, &WelcomePage::addClusterRequested, m_actions->action(ActionId::AddCluster),
             &QAction::trigger);
+    connect(m_welcome, &WelcomePage::officeTrainingRequested,
+            m_actions->action(ActionId::OpenOfficeTraining), &QAction::trigger);
     connect(m_welcome, &WelcomePage::trainingRequested, m_actions->action(ActionId::OpenTraining),
             &QAction::trigger);
     connect(m_center, &ActionCenter::showClusterRequested, this, [this](const QString &name) {

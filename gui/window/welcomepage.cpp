@@ -49,6 +49,7 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     column->addWidget(withText(heading(2.0), [] { return tr("Welcome to Binôme"); }));
     column->addWidget(subtitle);
     column->addSpacing(16);
+    m_office = addStartOption(column, m_officeText, QStringLiteral(":/icons/training.svg"));
     m_training = addStartOption(column, m_trainingText, QStringLiteral(":/icons/training.svg"));
     m_add = addStartOption(column, m_addText, QStringLiteral(":/icons/add.svg"));
     m_setUp = addStartOption(column, m_setUpText, QStringLiteral(":/icons/settings.svg"));
@@ -59,6 +60,7 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     column->addWidget(m_knownTitle);
     column->addWidget(m_known);
     column->addStretch(2);
+    connect(m_office, &QPushButton::clicked, this, &WelcomePage::officeTrainingRequested);
     connect(m_training, &QPushButton::clicked, this, &WelcomePage::trainingRequested);
     connect(m_add, &QPushButton::clicked, this, &WelcomePage::addClusterRequested);
     connect(m_setUp, &QPushButton::clicked, this, &WelcomePage::setupRequested);
@@ -110,20 +112,25 @@ void WelcomePage::setClusters(const QStringList &files)
     m_knownTitle->setVisible(!files.isEmpty());
 }
 
-void WelcomePage::setTrainingFallback(const QString &instead)
+void WelcomePage::setTrainingFallback(const QString &article, const QString &office)
 {
-    m_trainingFallback = instead;
+    m_trainingFallback = article;
+    m_officeFallback = office;
     retranslate();
 }
 
 void WelcomePage::retranslate()
 {
-    m_training->setText(tr("Open the training cluster"));
-    m_trainingText->setText(
-        m_trainingFallback.isEmpty()
-            ? tr("Two simulated nodes and a quorum server on this computer. Cut a link or power "
-                 "off a node to see how the cluster reacts, at no risk.")
-            : m_trainingFallback);
+    m_office->setText(tr("Train on Proxmox VE 9"));
+    m_officeText->setText(m_officeFallback.isEmpty() ? tr(
+                              "A cluster with ZFS replication, simulated on this computer. Protect "
+                              "a guest, update both nodes and survive a node failure, at no risk.")
+                                                     : m_officeFallback);
+    m_training->setText(tr("Train on Proxmox VE 3"));
+    m_trainingText->setText(m_trainingFallback.isEmpty()
+                                ? tr("A simulated cluster with DRBD and fencing. Cut a link, power "
+                                     "off a node and repair a split brain.")
+                                : m_trainingFallback);
     m_add->setText(tr("Add an existing cluster…"));
     m_addText->setText(tr("Enter the address of one node. Binôme discovers the rest of the cluster "
                           "and shows the result before connecting to the other machines."));
@@ -140,7 +147,7 @@ void WelcomePage::retranslate()
 void WelcomePage::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::PaletteChange) {
-        for (QPushButton *button : {m_training, m_add, m_setUp}) {
+        for (QPushButton *button : {m_office, m_training, m_add, m_setUp}) {
             const QColor color = palette().color(QPalette::ButtonText);
             button->setIcon(tintedIcon(button->property("mask").toString(), color));
         }

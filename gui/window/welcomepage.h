@@ -12,7 +12,7 @@ class QPushButton;
 
 namespace Gui
 {
-// Offers to open the training cluster, add a real one or set one up, and lists the known clusters.
+// Offers to open a training cluster, add a real one or set one up, and lists the known clusters.
 class WelcomePage : public QWidget
 {
     Q_OBJECT
@@ -20,10 +20,11 @@ public:
     explicit WelcomePage(QWidget *parent = nullptr);
     // Profile files; shown by their base name, opened by double click or Enter. Each has a menu.
     void setClusters(const QStringList &files);
-    // Describes the replacement for the training cluster where it cannot run; empty if it can.
-    void setTrainingFallback(const QString &instead);
+    // Describes the replacement for each training cluster where it cannot run; empty if it can.
+    void setTrainingFallback(const QString &article, const QString &office);
 
 signals:
+    void officeTrainingRequested();
     void trainingRequested();
     void addClusterRequested();
     void setupRequested();
@@ -38,6 +39,8 @@ private:
     void retranslate();
     QPushButton *addStartOption(QBoxLayout *column, QLabel *&caption, const QString &icon);
 
+    QPushButton *m_office;
+    QLabel *m_officeText = nullptr;
     QPushButton *m_training;
     QLabel *m_trainingText = nullptr;
     QPushButton *m_add;
@@ -48,5 +51,6 @@ private:
     QListWidget *m_known;
     QList<QAction *> m_knownActions; // open, change, forget
     QString m_trainingFallback;
+    QString m_officeFallback;
 };
 } // namespace Gui

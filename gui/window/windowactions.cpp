@@ -34,7 +34,8 @@ public:
     // In the order of the menus.
     static constexpr Spec specs[] = {
         {ActionId::AddCluster, 0, QT_TR_NOOP("&Add cluster…"), "Ctrl+N"},
-        {ActionId::OpenTraining, 0, QT_TR_NOOP("Open the &training cluster"), ""},
+        {ActionId::OpenOfficeTraining, 0, QT_TR_NOOP("Training cluster: Proxmox VE &9"), ""},
+        {ActionId::OpenTraining, 0, QT_TR_NOOP("&Training cluster: Proxmox VE 3"), ""},
         {ActionId::OpenProxmoxPair, 0, QT_TR_NOOP("Play the Pro&xmox VE demo"), ""},
         {ActionId::OpenPacemakerPair, 0, QT_TR_NOOP("Play the &Pacemaker demo"), ""},
         {ActionId::OpenRecording, 0, QT_TR_NOOP("Open a rec&ording…"), "Ctrl+O"},

@@ -16,6 +16,7 @@ namespace Gui
 {
 enum class ActionId : quint8 {
     AddCluster,
+    OpenOfficeTraining,
     OpenTraining,
     OpenProxmoxPair,
     OpenPacemakerPair,

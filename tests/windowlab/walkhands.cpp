@@ -60,8 +60,8 @@ RandomUser::RandomUser(MainWindow &window, const WalkRandom &chance)
     : m_window(window), m_random(chance)
 {
     // These actions would open another lab, contact another machine or end the walk.
-    for (const ActionId id :
-         {ActionId::Quit, ActionId::OpenTraining, ActionId::ForgetCluster, ActionId::NewerVersion})
+    for (const ActionId id : {ActionId::Quit, ActionId::OpenOfficeTraining, ActionId::OpenTraining,
+                              ActionId::ForgetCluster, ActionId::NewerVersion})
         window.actions().action(id)->blockSignals(true);
 }
 

@@ -118,13 +118,13 @@ private slots:
     {
         WelcomePage page;
         const auto *trainingButton = page.findChild<QPushButton *>();
-        const QString live = captions(page).first();
-        page.setTrainingFallback(u"A recording plays."_s);
+        const QStringList live = captions(page);
+        page.setTrainingFallback(u"A recording plays."_s, u"Another one plays."_s);
         QVERIFY(trainingButton->isEnabled());
-        QVERIFY(captions(page).contains(u"A recording plays."_s));
-        QVERIFY(!captions(page).contains(live));
-        page.setTrainingFallback({});
-        QVERIFY(captions(page).contains(live));
+        QCOMPARE(captions(page).first(2),
+                 (QStringList{u"Another one plays."_s, u"A recording plays."_s}));
+        page.setTrainingFallback({}, {});
+        QCOMPARE(captions(page), live);
     }
 
 private:

@@ -345,9 +345,13 @@ private slots:
     {
         const CrowdedWindow crowded(degradedSource(u"pve3"_s), true);
         crowded.openSheet();
-        for (int exercise = 0; exercise < exercises().size(); ++exercise) {
-            crowded.window->exercises().choose(exercise);
-            QCOMPARE(crowded.faultsOn(u"training"_s, QString::number(exercise + 1)), QStringList());
+        for (const LabCluster cluster : {LabCluster::Article, LabCluster::Office}) {
+            crowded.window->exercises().setCluster(cluster);
+            for (int exercise = 0; exercise < exercises(cluster).size(); ++exercise) {
+                crowded.window->exercises().choose(exercise);
+                QCOMPARE(crowded.faultsOn(u"training"_s, QString::number(exercise + 1)),
+                         QStringList());
+            }
         }
     }
 

@@ -25,7 +25,7 @@ void TstWindowActions::aNoteIsShownWhileTheActionIsEnabled()
     QWidget window;
     WindowActions actions(&window);
     const QAction *open = actions.action(ActionId::OpenTraining);
-    QCOMPARE(open->toolTip(), QStringLiteral("Open the training cluster"));
+    QCOMPARE(open->toolTip(), QStringLiteral("Training cluster: Proxmox VE 3"));
     actions.setNote(ActionId::OpenTraining, note);
     QCOMPARE(open->toolTip(), note);
     actions.setReason(ActionId::OpenTraining, reason);
@@ -35,7 +35,7 @@ void TstWindowActions::aNoteIsShownWhileTheActionIsEnabled()
     actions.setReason(ActionId::OpenTraining, {});
     QCOMPARE(open->toolTip(), note);
     actions.setNote(ActionId::OpenTraining, {});
-    QCOMPARE(open->toolTip(), QStringLiteral("Open the training cluster"));
+    QCOMPARE(open->toolTip(), QStringLiteral("Training cluster: Proxmox VE 3"));
 }
 
 void TstWindowActions::theShortcutOfABlockedActionShowsWhy()

@@ -9,6 +9,8 @@
 #include "tests/unit/memorysecrets.h"
 #include "tests/unit/sample.h"
 
+#include <QFile>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -114,6 +116,7 @@ private slots:
     void aPasswordThatCannotBeVerifiedIsNotShared();
     void aPasswordRefusedThroughANodeIsAskedForAgain();
     void forgottenClusterLeavesNoPassword();
+    void aTrainingPasswordIsUsedOnLoopbackOnly();
 
 private:
     // Simulates an earlier console run while the cluster was up.
@@ -271,6 +274,26 @@ void TstBmclogins::aProfileBmcPromptsImmediately()
     Console second(m_folder->path(), *m_secrets);
     QVERIFY(start(second));
     QVERIFY(second.asked.isEmpty() && second.reached.value(u"10.0.0.2"_s));
+}
+
+void TstBmclogins::aTrainingPasswordIsUsedOnLoopbackOnly()
+{
+    QFile file(m_folder->filePath(u"bmc-password"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write("hunter2\n");
+    file.close();
+    QList<ProfileMachine> machines = nodesWithProfileBmcs();
+    for (ProfileMachine &machine : machines)
+        machine.rootPrefix = m_folder->filePath(u"nodes/"_s + machine.name.text());
+    machines.first().bmc = u"binome@127.9.9.21:6230"_s;
+    Console console(m_folder->path(), *m_secrets);
+    const QSignalSpy answered(&console.watch, &BmcWatch::answered);
+    console.logins.loadProfileBmcs(machines);
+    QTRY_VERIFY(console.logins.settled() && !answered.isEmpty());
+    console.logins.follow(Sample::healthy());
+    QCOMPARE(console.reached, (QMap<QString, bool>{{u"127.9.9.21"_s, true}}));
+    QVERIFY(console.asked.isEmpty());
+    QCOMPARE(m_secrets->texts(), QStringList());
 }
 
 void TstBmclogins::aBmcThatRefusesTheSharedPasswordGetsItsOwn()
