@@ -6,6 +6,8 @@
 #include <QList>
 #include <QString>
 
+#include <optional>
+
 // The task and HA logs of a Proxmox VE node. Times are in UTC, by the node's clock.
 namespace Core
 {
@@ -47,17 +49,30 @@ struct PveBackup {
 };
 using PveBackups = QList<PveBackup>; // by guest
 
+// What the scheduler of one node has stored about a job of jobs.cfg.
+struct PveJobState {
+    enum class Event : quint8 { Created, Started, FailedToStart };
+    Event last = Event::Created;
+    QDateTime at = {}; // of that event
+    // Set if the job was rescheduled or enabled since then, or if the scheduler was restarted.
+    QDateTime updated = {};
+    friend bool operator==(const PveJobState &, const PveJobState &) = default;
+};
+
 // An enabled backup job of jobs.cfg or vzdump.cron.
 struct PveBackupJob {
     QString schedule; // a calendar event
     QString node; // restricts the job to the guests on this node; empty means any node
     bool coversAll = false;
     QList<int> guests; // the included guests or, with coversAll, the excluded ones
+    QString id = {}; // empty in vzdump.cron
+    QDateTime fileChangedAt = {}; // the change may have concerned another job
+    QDateTime guestsChangedAt = {}; // the same, but includes the file that defines the job's pool
+    std::optional<PveJobState> state = {};
     friend bool operator==(const PveBackupJob &, const PveBackupJob &) = default;
 };
 struct PveBackupJobs {
     QList<PveBackupJob> jobs;
-    QDateTime changedAt; // modification time of the newest file that defines jobs
     QDateTime readAt; // with the node's UTC offset
     friend bool operator==(const PveBackupJobs &, const PveBackupJobs &) = default;
 };

@@ -3,10 +3,10 @@
 #include "core/stack/pve/backupproblems.h"
 
 #include "core/base/shortlist.h"
-#include "core/model/facts/calendarevent.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
+#include "core/stack/pve/backupschedule.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestlocks.h"
 
@@ -16,65 +16,6 @@ namespace Core
 {
 namespace
 {
-constexpr qint64 backupGraceSeconds = 3600;
-
-struct ScheduledBackup {
-    PveBackupJob job;
-    QDateTime due; // the latest run that should have finished; invalid if there is none
-};
-
-// A job backs up the guests sequentially, so a backup can start many hours after the job. Runs
-// after the returned time are not evaluated until the job has ended and its logs have been read.
-QDateTime backupsSettledAt(const QDateTime &now, const ClusterSnapshot &snapshot)
-{
-    constexpr qint64 longestJobSeconds = 86'400;
-    qint64 wait = 0;
-    for (const Machine &node : snapshot.machines) {
-        for (const PveTask &task : node.pveTasks.value.value_or(PveTasks())) {
-            const bool isRecent = task.state == PveTaskState::Running
-                || (task.ended.isValid() && task.ended.secsTo(now) < backupGraceSeconds);
-            if (task.type == u"vzdump" && isRecent)
-                wait = std::max(wait, task.started.secsTo(now));
-        }
-    }
-    return now.addSecs(-std::min(wait, longestJobSeconds) - backupGraceSeconds);
-}
-
-QList<ScheduledBackup> scheduledBackups(const PveBackupJobs &config,
-                                        const ClusterSnapshot &snapshot)
-{
-    const QDateTime settled = backupsSettledAt(config.readAt, snapshot);
-    QList<ScheduledBackup> scheduled;
-    for (const PveBackupJob &job : config.jobs) {
-        const std::optional<CalendarEvent> event = CalendarEvent::parse(job.schedule);
-        const QDateTime due
-            = event && settled.isValid() ? event->lastRunUntil(settled) : QDateTime();
-        // Before the last change, the job may have had another schedule or other guests.
-        scheduled << ScheduledBackup{job,
-                                     due.isValid() && due > config.changedAt ? due : QDateTime()};
-    }
-    return scheduled;
-}
-
-bool coversGuest(const PveBackupJob &job, const GuestView &guest)
-{
-    return job.coversAll != job.guests.contains(guest.id)
-        && (job.node.isEmpty() || job.node == guest.home.text());
-}
-
-// A job that names the guest proves that the guest existed at the time. A job for all guests does
-// not.
-bool hasMissedRun(const ScheduledBackup &run, const GuestBackup &backup)
-{
-    if (!run.due.isValid())
-        return false;
-    // The schedule is evaluated with today's UTC offset, which is an hour off after a daylight
-    // saving time change.
-    constexpr qint64 clockChangeSeconds = 3600;
-    return backup.succeeded.isValid() ? backup.succeeded.secsTo(run.due) > clockChangeSeconds
-                                      : !run.job.coversAll;
-}
-
 Message backupFailureText(const QString &error)
 {
     return isStatusOfKilledTask(error)
@@ -136,15 +77,57 @@ Problems failedBackupJobProblems(const Machine &node, const QList<GuestView> &ex
                     .since = Since{job->ended}}};
 }
 
-Problem overdueBackupProblem(const GuestView &guest, const ScheduledBackup &run)
+Problem overdueBackupProblem(const ScheduledBackup &run, MissedRun missed)
 {
+    const QList<Argument> args{run.due.toUTC(), run.job.schedule};
     return {.kind = ProblemKind::BackupOverdue,
-            .subject = QString::number(guest.id),
-            .title = Message::tr("Backup of %1 overdue", {longGuestName(guest.id, guest.name)}),
-            .consequence = Message::tr("no backup is logged for the run of %1 (schedule: %2)",
-                                       {run.due.toUTC(), run.job.schedule}),
-            .nextStep = Message::tr("Check the backup job and its storage, then run it"),
-            .guest = guest.id};
+            .consequence = missed == MissedRun::Yes
+                ? Message::tr("no backup is logged for the run of %1 (schedule: %2)", args)
+                : Message::tr("no backup is logged since %1, when one was due unless the job has "
+                              "changed (schedule: %2)",
+                              args),
+            .nextStep = Message::tr("Check the backup job and its storage, then run it")};
+}
+
+Problems overdueGuestProblems(const GuestView &guest, const GuestBackup &backup,
+                              const QList<ScheduledBackup> &runs, const ClusterSnapshot &snapshot)
+{
+    const auto judge
+        = [&](const ScheduledBackup &run) { return missedRunOf(run, guest, backup, snapshot); };
+    const auto worst = std::ranges::max_element(runs, {}, judge);
+    const MissedRun missed = worst == runs.end() ? MissedRun::No : judge(*worst);
+    if (missed == MissedRun::No)
+        return {};
+    const QString name = longGuestName(guest.id, guest.name);
+    Problem problem = overdueBackupProblem(*worst, missed);
+    problem.subject = QString::number(guest.id);
+    problem.title = missed == MissedRun::Yes ? Message::tr("Backup of %1 overdue", {name})
+                                             : Message::tr("No recent backup of %1", {name});
+    problem.guest = guest.id;
+    return {problem};
+}
+
+// Guests that were never backed up may be new, so the problem names their node.
+Problems overdueJobProblems(const Machine &node, const QList<GuestView> &withoutBackup,
+                            const QList<ScheduledBackup> &runs)
+{
+    for (const ScheduledBackup &run : runs) {
+        const auto isAffected = [&](const GuestView &guest) {
+            return guest.home == node.name && coversGuest(run.job, guest);
+        };
+        const MissedRun missed = missedRunOn(run, node);
+        if (missed == MissedRun::No || !firstOf(withoutBackup, isAffected))
+            continue;
+        Problem problem = overdueBackupProblem(run, missed);
+        problem.subject = node.name.text();
+        problem.title = missed == MissedRun::Yes
+            ? Message::tr("Backup job overdue on %1", {node.name.text()})
+            : Message::tr("No recent backup on %1", {node.name.text()});
+        problem.evidence = {node.pveBackupJobs.evidence, node.pveTasks.evidence};
+        problem.node = node.name;
+        return {problem};
+    }
+    return {};
 }
 
 Problem missingBackupJobProblem(const QStringList &guests, const EvidenceRef &evidence)
@@ -178,21 +161,22 @@ Problems unreadBackupLogProblems(const Machine &node)
 Problems backupProblems(const ClusterSnapshot &snapshot)
 {
     QList<EvidenceRef> logs;
-    const Observed<PveBackupJobs> *config = nullptr;
     for (const NodeName &name : nodesOf(snapshot)) {
         const Machine &node = machineOf(snapshot, name);
         if (!node.pveBackups.value) // a later backup may have run there
             return unreadBackupLogProblems(node);
         logs << node.pveBackups.evidence;
-        if (freshFact(node, node.pveBackupJobs))
-            config = &node.pveBackupJobs;
     }
-    const QList<ScheduledBackup> scheduled
-        = config ? scheduledBackups(*config->value, snapshot) : QList<ScheduledBackup>();
+    const std::vector<NodeFact<PveBackupJobs>> configs
+        = reportsOfFact(snapshot, &Machine::pveBackupJobs);
+    const QList<ScheduledBackup> scheduled = configs.empty()
+        ? QList<ScheduledBackup>()
+        : scheduledBackups(configs.back().reported, snapshot);
     const QMap<int, GuestBackup> backups = guestBackupsOf(snapshot);
     Problems problems;
     QStringList uncovered;
     QList<GuestView> expecting;
+    QList<GuestView> withoutBackup;
     for (const GuestView &guest : guestsOf(snapshot)) {
         const GuestBackup backup = backups.value(guest.id);
         QList<ScheduledBackup> runs = scheduled;
@@ -201,18 +185,22 @@ Problems backupProblems(const ClusterSnapshot &snapshot)
             uncovered << QString::number(guest.id);
         if (!runs.isEmpty() || scheduled.isEmpty()) // another tool may start the backups
             expecting << guest;
-        runs.removeIf([&backup](const auto &run) { return !hasMissedRun(run, backup); });
+        if (!backups.contains(guest.id))
+            withoutBackup << guest;
         if (backup.failed.isValid())
             problems << failedBackupProblem(guest, backup, snapshot);
-        else if (!runs.isEmpty())
-            problems << overdueBackupProblem(guest, runs.first());
+        else
+            problems << overdueGuestProblems(guest, backup, runs, snapshot);
     }
     for (Problem &problem : problems)
         problem.evidence = logs;
-    for (const Machine &node : snapshot.machines)
-        problems << failedBackupJobProblems(node, expecting, backups, snapshot);
-    if (config && !uncovered.isEmpty())
-        problems << missingBackupJobProblem(uncovered, config->evidence);
+    for (const Machine &node : snapshot.machines) {
+        const Problems failed = failedBackupJobProblems(node, expecting, backups, snapshot);
+        problems << (failed.isEmpty() ? overdueJobProblems(node, withoutBackup, scheduled)
+                                      : failed);
+    }
+    if (!configs.empty() && !uncovered.isEmpty())
+        problems << missingBackupJobProblem(uncovered, configs.back().evidence);
     return problems;
 }
 } // namespace Core

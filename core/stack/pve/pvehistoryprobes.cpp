@@ -76,7 +76,8 @@ QList<Probe> pveHistoryProbes(const MachineContext &context)
     Probe jobs;
     jobs.id = ProbeId(u"pve-backup-jobs"_s);
     jobs.source = u"/etc/pve/jobs.cfg"_s;
-    jobs.script = "cd " + quotedRootPath(context, u"/etc/pve"_s) + " || exit 1\n"
+    jobs.script = "d=" + quotedRootPath(context, u"/var/lib/pve-manager/jobs"_s) + "; cd "
+        + quotedRootPath(context, u"/etc/pve"_s) + " || exit 1\n"
         + nodeScript(u"pve-backup-jobs.sh"_s).toUtf8();
     jobs.period = 5min;
     jobs.channel = ProbeChannel::Heavy;

@@ -19,6 +19,18 @@ QDateTime hoursAgo(int hours)
     return PvePair::at().addSecs(-3600LL * hours);
 }
 
+void touchClusterFile(const ProbedPair &pair, const char *name, int hours)
+{
+    QFile file(pair.box.root() + u"/etc/pve/"_s + QLatin1StringView(name));
+    if (file.open(QIODevice::ReadOnly))
+        QVERIFY(file.setFileTime(hoursAgo(hours), QFileDevice::FileModificationTime));
+}
+
+QByteArray epochHoursAgo(int hours, int base = 10)
+{
+    return QByteArray::number(hoursAgo(hours).toSecsSinceEpoch(), base);
+}
+
 // Guest 100 was backed up on Sunday evening, and 101 a day earlier.
 void defineJobs(ProbedPair &pair, const QByteArray &jobs, int changedHoursAgo = 500)
 {
@@ -26,9 +38,8 @@ void defineJobs(ProbedPair &pair, const QByteArray &jobs, int changedHoursAgo = 
                    jobs + '\n');
     pair.box.write(u"/etc/pve/user.cfg"_s, "user:a@pve:1:0::::secret::\npool:web:A pool:101::\n");
     pair.box.command(u"date"_s, "echo now " + QByteArray::number(ZfsPair::now()) + " +0100");
-    pair.box.command(u"stat"_s,
-                     "echo changed:"
-                         + QByteArray::number(hoursAgo(changedHoursAgo).toSecsSinceEpoch()));
+    for (const char *file : {"jobs.cfg", "vzdump.cron", "user.cfg"})
+        touchClusterFile(pair, file, changedHoursAgo);
     pair.probe("pve-backup-jobs");
     pair.snapshot.machines[pve1].pveBackups.value = PveBackups{{100, hoursAgo(3)}};
     pair.snapshot.machines[pve2].pveBackups.value = PveBackups{{101, hoursAgo(27)}};
@@ -83,6 +94,84 @@ private slots:
         ProbedPair pair;
         defineJobs(pair, nightly + "all 1", 2);
         QCOMPARE(pair.problems("backup."), QString());
+    }
+
+    void onlyAChangeOfTheJobItselfExcusesAMissedRun_data()
+    {
+        QTest::addColumn<QByteArray>("state");
+        QTest::addColumn<QString>("title");
+        const auto row = [](const char *name, const QByteArray &state, const char *title) {
+            QTest::newRow(name) << state << QString::fromLatin1(title);
+        };
+        const auto ran = [](int hours) -> QByteArray {
+            return "\"state\":\"stopped\",\"msg\":\"OK\",\"upid\":\"UPID:pve2:1:1:"
+                + epochHoursAgo(hours, 16) + ":vzdump::root@pam:\"";
+        };
+        const char *overdue = "Backup of 101 overdue";
+        const char *uncertain = "No recent backup of 101";
+        row("scheduler stopped", ran(27), overdue);
+        row("never ran", R"("state":"created","time":)" + epochHoursAgo(900), overdue);
+        row("start failed", R"("state":"stopped","msg":"no pool","time":)" + epochHoursAgo(3),
+            overdue);
+        row("ran without the guest", ran(3), uncertain);
+        row("node was off", ran(27) + R"(,"updated":)" + epochHoursAgo(2), uncertain);
+        row("created", R"("state":"created","time":)" + epochHoursAgo(2), "");
+        row("rescheduled", ran(27) + R"(,"updated":)" + epochHoursAgo(1), "");
+        row("rescheduled elsewhere", ran(27) + R"(,"config":{"schedule":"sat 21:00"})", "");
+        row("enabled elsewhere", ran(27) + R"(,"config":{"enabled":0})", "");
+    }
+    void onlyAChangeOfTheJobItselfExcusesAMissedRun()
+    {
+        QFETCH(const QByteArray, state);
+        ProbedPair pair;
+        pair.box.write(u"/var/lib/pve-manager/jobs/vzdump-backup-1.json"_s, '{' + state + '}');
+        defineJobs(pair, nightly + "all 1", 1);
+        pair.probe("pve-backup-jobs", pve2);
+        const Problems problems = pair.health().problems;
+        const Problem *overdue = firstWith(problems, &Problem::kind, ProblemKind::BackupOverdue);
+        QTEST(overdue ? logText(overdue->title) : QString(), "title");
+    }
+
+    void anEditOfAnotherFileClearsNothing()
+    {
+        for (const char *guests : {"pool web", "all 1\n\nvzdump: other\n\tpool none"}) {
+            ProbedPair pair;
+            pair.box.write(u"/etc/pve/vzdump.cron"_s, "# empty\n");
+            defineJobs(pair, nightly + guests);
+            touchClusterFile(pair, "user.cfg", 0);
+            touchClusterFile(pair, "vzdump.cron", 0);
+            pair.probe("pve-backup-jobs");
+            QCOMPARE(pair.problems("backup.overdue"), u"backup.overdue:101"_s);
+        }
+    }
+
+    void aJobOfUnknownAgeIsAllowedOnlyOneRun()
+    {
+        ProbedPair pair;
+        defineJobs(pair, "0 21 * * * root vzdump --all 1", 0);
+        QCOMPARE(pair.problems("backup."), QString());
+        pair.snapshot.machines[pve2].pveBackups.value = PveBackups{{101, hoursAgo(51)}};
+        QCOMPARE(pair.problems("backup."), u"backup.overdue:101"_s);
+    }
+
+    void aDueJobWithoutATaskIsOverdueButANewGuestIsNot()
+    {
+        const auto problemsWith = [](const char *guests, int jobHours, const QByteArray &tasks) {
+            ProbedPair pair;
+            defineJobs(pair, nightly + guests, jobHours);
+            pair.snapshot.machines[pve2].pveBackups.value = PveBackups();
+            pair.snapshot = ZfsPair::withOutput(pair.snapshot, pve2, "pve-tasks", tasks);
+            return pair.problems("backup.overdue");
+        };
+        QCOMPARE(problemsWith("all 1", 960, {}), u"backup.overdue:pve2"_s);
+        QCOMPARE(problemsWith("all 1", 1, {}), QString());
+        QCOMPARE(problemsWith("all 1\n\tnode pve1", 960, {}), QString());
+        QCOMPARE(problemsWith("all 1", 960, TaskLine{"pve2", "vzdump", "", 10'800, "OK"}.text()),
+                 QString());
+        QCOMPARE(problemsWith("vmid 101", 960, {}), u"backup.overdue:101"_s);
+        QCOMPARE(
+            problemsWith("vmid 101", 960, TaskLine{"pve2", "qmcreate", "101", 600, "OK"}.text()),
+            QString());
     }
 
     void aRunningJobIsOverdueOnlyAfterADay()
