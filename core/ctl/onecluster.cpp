@@ -6,6 +6,7 @@
 #include "core/config/bmcpasswordfile.h"
 #include "core/ctl/commandline.h"
 #include "core/ctl/console.h"
+#include "core/ctl/storedincidents.h"
 #include "core/model/facts/guests.h"
 #include "core/transport/certificatefingerprint.h"
 
@@ -30,6 +31,7 @@ constexpr auto uncertainStateTimeout = 20s;
 struct BmcPasswordFile {
     std::optional<QString> path;
     QMap<NodeName, QString> passwords;
+    QString readFor; // a profile; `jobs resume` loads it twice, but a pipe can be read only once
 };
 
 BmcPasswordFile &bmcPasswordFile()
@@ -97,7 +99,7 @@ QString profileFileOf(const QString &cluster)
 
 void setBmcPasswordFile(const std::optional<QString> &path)
 {
-    bmcPasswordFile() = {path, {}};
+    bmcPasswordFile() = {path, {}, {}};
 }
 
 QMap<NodeName, QString> givenBmcPasswords()
@@ -126,12 +128,14 @@ Expected<LoadedProfile> loadCluster(const QString &cluster)
         printErrorLine(inFile(warning));
     if (const std::optional<Error> trouble = loaded->trouble)
         printErrorLine(trouble->what);
-    if (const std::optional<QString> path = bmcPasswordFile().path) {
+    if (const std::optional<QString> path = bmcPasswordFile().path;
+        path && bmcPasswordFile().readFor != file) {
         const Expected<QMap<NodeName, QString>> passwords
             = readNodePasswords(*path, loaded->profile);
         if (!passwords)
             return failure(ErrorKind::ParseFailed, passwords.error().what);
         bmcPasswordFile().passwords = *passwords;
+        bmcPasswordFile().readFor = file;
     }
     return loaded;
 }
@@ -206,6 +210,7 @@ void OneCluster::checkIfReady()
         && std::chrono::milliseconds(m_clock.elapsed()) < m_longestWait)
         return;
     m_timer.stop();
+    loadAcceptedSettings(m_session);
     emit ready();
 }
 } // namespace Ctl

@@ -5,6 +5,7 @@
 #include "core/incidents/membershipconditions.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/fitproblems.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/votes.h"
@@ -341,7 +342,9 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
 void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
                          const Problems &problems)
 {
-    if (problem.guest > 0 && problem.kind != ProblemKind::Check)
+    if (isSettingProblem(problem))
+        condition.guests << QString::number(problem.guest);
+    else if (problem.guest > 0 && problem.kind != ProblemKind::Check)
         condition.guests << problem.subject;
     for (const Problem &effect : problems) {
         if (effect.explainedBy != condition.problem || effect.state == VerdictState::Unknown)

@@ -7,7 +7,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/dataproblems.h"
-#include "core/model/prediction/nodeprovisions.h"
+#include "core/model/health/fitproblems.h"
 
 #include <algorithm>
 
@@ -69,7 +69,7 @@ bool isFailoverPredictable(const ClusterView &view)
 {
     const Problems &problems = view.health.problems;
     VerdictState state = view.health.nextFailure.state;
-    if (state == VerdictState::Unknown && hasUncheckedSettings(*view.snapshot))
+    if (state == VerdictState::Unknown && firstOf(problems, isOpenSettingProblem))
         state = failoverWithoutUncheckedSettings(*view.snapshot).state;
     return state != VerdictState::Unknown
         && !firstWith(problems, &Problem::kind, ProblemKind::NodeMaintenance)

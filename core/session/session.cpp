@@ -13,6 +13,7 @@
 #include "core/bmc/redfishclient.h"
 #include "core/clusterconf/redactedconf.h"
 #include "core/incidents/incidentstore.h"
+#include "core/session/acceptedsettings.h"
 #include "core/session/bmcaddress.h"
 #include "core/session/endpoints.h"
 #include "core/session/incidentlogreader.h"
@@ -92,6 +93,7 @@ Session::Session(ClusterProfile profile, SharedSecrets secretCache)
         = clusterStateFilePath(m_profile.name, QStringLiteral("stacks"), QStringLiteral(".txt"));
     m_store.reset(m_profile.name, machinesOf(m_profile), readLastStack(stackFile));
     persistDetectedStack(m_store, stackFile);
+    followAcceptedSettings(m_monitor.incidents(), m_store, m_clock);
     if (!m_profile.acceptedRisks.isEmpty())
         m_store.apply(
             {{.observer = Workstation(), .facts = {AcceptedRisksFact{m_profile.acceptedRisks}}}});

@@ -40,7 +40,7 @@ QString requirementName(Core::RequirementKind kind)
     case Core::RequirementKind::Storage:
         return StepText::tr("Storage");
     case Core::RequirementKind::Network:
-        return StepText::tr("Network and devices");
+        return StepText::tr("Network and hardware");
     case Core::RequirementKind::Memory:
         break;
     }

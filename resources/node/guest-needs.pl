@@ -4,8 +4,12 @@
 # Usage: guest-needs.pl ROOT NODE
 #
 # For each guest of the cluster, prints what its configuration needs on this node besides storage
-# volumes and bridges: "GUEST KEY present|missing|shared NAME", or "GUEST KEY unchecked". The value of an
-# unchecked key is not printed, because it may hold a password.
+# volumes and bridges: "GUEST KEY present|missing|optional|shared NAME", or "GUEST KEY unchecked".
+# "optional" means that the guest starts although the device is missing. The value of an unchecked
+# key is not printed, because it may hold a password.
+#
+# Also prints what this node offers, as "node NAME VALUE...", and each VM's virtual hardware, as
+# "vm GUEST next|current CPUS MACHINE MODEL FLAG...".
 use strict;
 my ($root, $node) = @ARGV;
 my $no_such_file = 2;
@@ -29,7 +33,7 @@ sub lines_of {
  my ($path) = @_;
  if (open my $file, '<', $path) { return <$file> }
  # A guest's file moves during a migration.
- die "cannot read /etc/pve/$path: $!\n" if $! != $no_such_file;
+ die "cannot read $path: $!\n" if $! != $no_such_file;
  return;
 }
 
@@ -113,9 +117,38 @@ sub mapping {
  return found($usable, $name);
 }
 
+sub optional { my ($result) = @_; return $result =~ s/^missing/optional/r }
+
+sub mount_entry {
+ my ($value) = @_;
+ my ($source, undef, undef, $options) = split ' ', $value;
+ my $result = $source =~ m{^/} ? path($source =~ s/\\040/ /gr) : '';
+ return optional($result) || () if ",$options," =~ /,optional,/;
+ # A folder of the same name may hold other data.
+ return $source =~ m{^/dev/} || $result =~ /^missing/ ? $result : 'unchecked';
+}
+
+# QEMU waits for a USB device to be plugged in.
+sub usb_device {
+ my ($device) = @_;
+ return if lc $device eq 'spice';
+ return optional(found(has_usb_device($device), $device)) if $device =~ /:/;
+ # The device in a port may not be the one that the guest expects.
+ return -e "$root/sys/bus/usb/devices/$device" ? 'unchecked' : "optional $device";
+}
+
+my %custom_models;
+sub custom_model {
+ my ($name) = @_;
+ return $custom_models{$name} //= section('virtual-guest/cpu-models.conf', $name =~ s/^custom-//r);
+}
+
 sub needs {
  my ($key, $value) = @_;
  my $mapping = option($value, 'mapping');
+ if ($key eq 'cpu' && (my ($model) = main_option($value, 'cputype') =~ /^(custom-.*)/)) {
+  return found(custom_model($model), $model);
+ }
  return if $harmless{$key} || $key =~ $harmless_numbered;
  return drive($value) if $key =~ /^((ide|sata|scsi|virtio|mp)\d+|rootfs)$/;
  return if $key eq 'vga' && $value !~ /virtio-gl/;
@@ -126,15 +159,53 @@ sub needs {
  return map { stored_file(s/^\w+=//r) } split /,/, $value if $key eq 'cicustom';
  return $value eq 'socket' ? () : path($value) if $key =~ /^(serial|parallel)\d+$/;
  return path(main_option($value, 'path')) if $key =~ /^dev\d+$/;
- return path($1) if $key eq 'lxc.mount.entry' && $value =~ m{^(/dev/\S+)};
+ return mount_entry($value) if $key eq 'lxc.mount.entry';
  return mapping('directory', main_option($value, 'dirid')) if $key =~ /^virtiofs\d+$/;
  return mapping('pci', $mapping) if $key =~ /^hostpci\d+$/ && $mapping && $value !~ /romfile=|mdev=/;
  return 'unchecked' if $key !~ /^usb\d+$/;
  return mapping('usb', $mapping) if $mapping;
- my $device = main_option($value, 'host') =~ s/0x//gr;
- return if lc $device eq 'spice';
- # A port says nothing about the device that the guest expects.
- return $device =~ /:/ ? found(has_usb_device($device), $device) : 'unchecked';
+ return usb_device(main_option($value, 'host') =~ s/0x//gr);
+}
+
+# Without a version, a Windows VM keeps that of the QEMU that created it, from 9.1 on. An older
+# node uses its own version instead, so only an explicit one can prevent a start.
+sub machine_version {
+ my ($machine) = @_;
+ return main_option($machine, 'type') =~ /-(\d+\.\d+)[.\d]*(\+pve\d+)?/ ? "$1$2" : '-';
+}
+
+sub virtual_hardware {
+ my ($settings) = @_;
+ my %value = map { $_ => ($settings->{$_} || [])->[-1] } qw(sockets smp cores cpu kvm machine);
+ my $cpus = ($value{sockets} || $value{smp} || 1) * ($value{cores} || 1);
+ $cpus = 1 if $cpus !~ /^[1-9]\d{0,8}$/;
+ my $model = main_option($value{cpu}, 'cputype') || 'kvm64';
+ my $flags = option($value{cpu}, 'flags');
+ if ($model =~ /^custom-/) {
+  my %custom = custom_model($model) =~ /^[ \t]+(\S+)[ \t]+(\S+)/mg;
+  ($model, $flags) = ($custom{'reported-model'} || 'kvm64', "$custom{flags};$flags");
+ }
+ # An emulated processor needs nothing from the real one.
+ ($model, $flags) = ('qemu64', '') if $value{kvm} =~ /^(0|no|off|false)$/;
+ return join ' ', $cpus, machine_version($value{machine}), $model, $flags =~ /[^;]+/g;
+}
+
+sub text_of { my ($path) = @_; local $/; return join '', lines_of("$root$path") }
+
+sub print_node {
+ my $processors = text_of('/proc/cpuinfo');
+ my $packages = text_of('/var/lib/dpkg/status');
+ my $version_of = sub { $packages =~ /^Package: $_[0]\n(?:.+\n)*?Version: (?:\d+:)?([\d.]+)/m };
+ my %machines = map { $_ => 1 } text_of('/usr/share/kvm/machine-versions-x86_64.json') =~ /"version"\s*:\s*"(\d+\.\d+)/g;
+ my ($table) = text_of('/usr/share/perl5/PVE/QemuServer/Machine.pm') =~ /\$PVE_MACHINE_VERSION = \{(.*?)^\};/ms;
+ my %revisions = $table =~ /'(\d+\.\d+)' => (?:\{\s*highest => )?(\d+)/g;
+ print "node @$_\n" for grep { @$_ > 1 }
+  [cpus => scalar(() = $processors =~ /^processor\s*:/mg)],
+  [flags => $processors =~ /^flags\s*: *(.*)/m],
+  [release => $version_of->('pve-manager')],
+  [qemu => $version_of->('pve-qemu-kvm')],
+  [machines => sort keys %machines],
+  [revisions => map { "$_+pve$revisions{$_}" } sort keys %revisions];
 }
 
 my @needs;
@@ -147,11 +218,17 @@ for my $folder (map { ("nodes/$_/qemu-server", "nodes/$_/lxc") } names_in('nodes
    if (/^\[/) { $settings = /^\[(pve:)?pending\]/i ? \%pending : {} }
    elsif (/^([a-z][\w.-]*)\s*[:=]\s*(.*?)\s*$/) { push @{ $settings->{$1} }, $2 }
   }
+  my %running = %current;
   delete @current{ map { split /[,;!\s]+/ } @{ delete $pending{delete} || [] } };
   %current = (%current, %pending);
+  if ($folder =~ /qemu-server$/) {
+   my ($now, $next) = map { virtual_hardware($_) } \%running, \%current;
+   push @needs, "vm $guest next $next\n", $now eq $next ? () : "vm $guest current $now\n";
+  }
   for my $key (keys %current) {
    push @needs, map { "$guest $key $_\n" } map { needs($key, $_) } @{ $current{$key} };
   }
  }
 }
+print_node();
 print sort @needs;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/guest/migrateroom.h"
 
+#include "core/model/prediction/hardwarefit.h"
 #include "core/parse/guestfiles.h"
 
 // Checks a guest's settings and the target's capacity in the last poll, before the user confirms.
@@ -71,8 +72,7 @@ void checkProcessors(ActionPlan &plan, const Move &move, const GuestSettings &gu
 {
     const QString sourceCpu = source.capacity.value.value_or(Capacity()).processor;
     const QString targetCpu = target.capacity.value.value_or(Capacity()).processor;
-    if (hasCommonCpuType(guest) || sourceCpu.isEmpty() || targetCpu.isEmpty()
-        || sourceCpu == targetCpu)
+    if (hasCommonCpuType(guest) || !haveDifferentProcessors(source, target))
         return;
     const QList<Argument> args{move.name, guest.cpu, sourceCpu, targetCpu};
     const QList<EvidenceRef> evidence{evidenceAtLine(source.guestStorage, guest.cpuLine),
@@ -84,7 +84,7 @@ void checkProcessors(ActionPlan &plan, const Move &move, const GuestSettings &gu
                           "down and start it on the target node",
                           args),
               rule, evidence);
-    else
+    else if (!haveComparableProcessors(source, target))
         warn(plan, "migrate.processor",
              Message::tr("%1 uses CPU type %2, and the nodes have different CPUs: %3, %4. The "
                          "guest crashes if the target CPU lacks a feature of that type",

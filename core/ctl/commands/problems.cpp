@@ -11,16 +11,17 @@
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/output/statusjson.h"
+#include "core/ctl/storedincidents.h"
 #include "core/incidents/acceptances.h"
 #include "core/incidents/failoverproofs.h"
 #include "core/incidents/incidentfile.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/health/fitproblems.h"
 #include "core/model/health/problemlinks.h"
 #include "core/session/session.h"
 
 #include <QEventLoop>
-#include <QFileInfo>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -44,18 +45,6 @@ struct ProblemsCall {
     std::optional<QString> reason;
     std::optional<std::chrono::seconds> duration;
 };
-
-IncidentBatch readStoredIncidentBatch(const QString &cluster)
-{
-    const QString path = incidentsPath(cluster);
-    if (!QFileInfo::exists(path))
-        return {};
-    const Expected<IncidentBatch> batch
-        = IncidentFile(path, {}, IncidentFile::Access::ExistingOnly).read();
-    if (!batch)
-        printErrorLine(batch.error().what);
-    return batch.value_or(IncidentBatch());
-}
 
 QString shortLocalTimeText(const QDateTime &at)
 {
@@ -155,6 +144,9 @@ int storeAcceptance(const ProblemsCall &call, const Acceptance &decision, const 
 int acceptProblem(const ProblemsCall &call, const Problems &problems)
 {
     const Problem *problem = firstWith(problems, &Problem::id, call.id);
+    const Problem allSettings{.kind = ProblemKind::FailoverUnknown, .state = VerdictState::Unknown};
+    if (!problem && call.id == allSettings.id() && firstOf(problems, isSettingProblem))
+        problem = &allSettings;
     if (!problem)
         return wrongUsage(Message::tr("the cluster has no problem with the ID %1", {call.id}),
                           problemsCommand);

@@ -40,7 +40,8 @@ bool equalIgnoringCounters(const ClusterSnapshot &a, const ClusterSnapshot &b)
 {
     return a.clusterName == b.clusterName && a.links == b.links
         && a.configuration == b.configuration && a.doubled == b.doubled
-        && a.acceptedRisks == b.acceptedRisks && a.machines.keys() == b.machines.keys()
+        && a.acceptedRisks == b.acceptedRisks && a.acceptedSettings == b.acceptedSettings
+        && a.machines.keys() == b.machines.keys()
         && std::equal(a.machines.cbegin(), a.machines.cend(), b.machines.cbegin(), sameStates);
 }
 

@@ -24,11 +24,12 @@ struct ClusterSnapshot {
     DuplicateGuests doubled; // also derived by applied()
     const ClusterKind *kind = nullptr; // from the nodes' providers; read it with kindOf()
     QStringList acceptedRisks = {}; // from the profile; see riskId()
+    QStringList acceptedSettings = {}; // checked by a user; see settingId()
     friend bool operator==(const ClusterSnapshot &a, const ClusterSnapshot &b)
     {
         return a.clusterName == b.clusterName && a.machines == b.machines && a.links == b.links
             && a.configuration == b.configuration && a.doubled == b.doubled
-            && a.acceptedRisks == b.acceptedRisks;
+            && a.acceptedRisks == b.acceptedRisks && a.acceptedSettings == b.acceptedSettings;
     }
 };
 using SnapshotPtr = std::shared_ptr<const ClusterSnapshot>;

@@ -78,6 +78,7 @@ struct FactApplier {
     }
     void operator()(const ProvidersFact &fact) const { machine.providers = fact.providers; }
     void operator()(const AcceptedRisksFact &) const { } // applies to the cluster, not to a machine
+    void operator()(const AcceptedSettingsFact &) const { }
     void operator()(const PartConnections &fact) const { machine.on = fact; }
     void operator()(const BmcFact &fact) const { replace(machine.bmc[observer], fact.state); }
     void operator()(Observed<CorosyncLinkStats> fact) const
@@ -108,6 +109,8 @@ void applyFacts(ClusterSnapshot &snapshot, const Patch &patch)
     for (const Fact &fact : patch.facts) {
         if (const auto *accepted = std::get_if<AcceptedRisksFact>(&fact))
             snapshot.acceptedRisks = accepted->ids;
+        if (const auto *accepted = std::get_if<AcceptedSettingsFact>(&fact))
+            snapshot.acceptedSettings = accepted->settings;
     }
     const auto machine = snapshot.machines.find(patch.machine);
     if (machine == snapshot.machines.end())

@@ -7,6 +7,7 @@
 #include "core/model/health/clusterproblems.h"
 #include "core/model/health/dataproblems.h"
 #include "core/model/health/failoverproblems.h"
+#include "core/model/health/fitproblems.h"
 #include "core/model/health/guestproblems.h"
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/nodeproblems.h"
@@ -89,19 +90,32 @@ HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
     m_dataResults = dataResultsOf(m_replication, notices);
     m_goodService = kind.okServiceVerdict(okServiceVerdict(m_guests, snapshot), snapshot);
     m_goodData = data.good;
-    m_otherProblems = kind.problems(snapshot)
+    const Problems fit = guestFitProblems(m_guests, snapshot);
+    if (std::ranges::any_of(fit, isOpenSettingProblem))
+        m_failuresIfAccepted
+            = predictSingleFailures(withSettingsAccepted(snapshot, fit), m_replication, m_guests);
+    m_otherProblems = kind.problems(snapshot) + fit
         + blockedStorageProblems(m_guests, m_replication, snapshot) + data.problems
         + repairProblems(notices, snapshot) + clusterProblems(snapshot)
         + maintenanceProblems(snapshot, m_checkResults) + designRiskProblems(m_risks)
         + problemsFromCheckResults(m_checkResults, snapshot);
 }
 
+// Unchecked settings have their own problems, and must not hide another missing fact.
+Problems HealthAssessment::predictedProblems(const Verdict &predicted, const AgeOf &age) const
+{
+    if (m_failuresIfAccepted.isEmpty())
+        return failoverProblems(m_failures, predicted, m_guests);
+    return failoverProblems(m_failuresIfAccepted, failoverVerdict(m_failuresIfAccepted, age),
+                            m_guests);
+}
+
 Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthContext &context) const
 {
     const Verdict predicted = failoverVerdict(m_failures, context.age, openRiskCount(m_risks));
     Problems problems = m_guestProblems + lostQuorumProblems(snapshot, context.now)
-        + failoverProblems(m_failures, predicted, m_guests)
-        + nodeProblems(snapshot, m_guests, context.now) + m_otherProblems + context.remembered;
+        + predictedProblems(predicted, context.age) + nodeProblems(snapshot, m_guests, context.now)
+        + m_otherProblems + context.remembered;
     applyJobs(problems, snapshot);
     Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
                   .data = withOtherDataProblems(

@@ -54,11 +54,14 @@ public:
 
 private:
     QList<Finding> findings(const Health &health) const;
+    Problems predictedProblems(const Verdict &predicted, const AgeOf &age) const;
 
     QList<GuestView> m_guests;
     QList<ReplicationView> m_replication;
     QList<Apart> m_apart;
     QList<Prediction> m_failures;
+    // Predicted as if every unchecked setting were accepted. Empty if there is none.
+    QList<Prediction> m_failuresIfAccepted;
     QList<Prediction> m_risks;
     QList<Verdict> m_weaknesses;
     QList<Finding> m_dataResults;

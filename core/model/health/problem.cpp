@@ -35,6 +35,8 @@ constexpr std::array problemKindCodes{
     KindCode{ProblemKind::PowerFailure, "job.powerFailure"},
     KindCode{ProblemKind::JobUnfinished, "job.unfinished"},
     KindCode{ProblemKind::JobUnreadable, "job.unreadable"},
+    KindCode{ProblemKind::JobsUnknown, "job.unknown"},
+    KindCode{ProblemKind::QuorumNodeEligible, "failover.quorumNode"},
     KindCode{ProblemKind::NewerWrites, "data.newerWrites"},
     KindCode{ProblemKind::NodeUnreachable, "node.unreachable"},
     KindCode{ProblemKind::ClusterUnreachable, "cluster.unreachable"},
@@ -69,6 +71,8 @@ constexpr std::array problemKindCodes{
     KindCode{ProblemKind::NoHaGuest, "failover.noHaGuest"},
     KindCode{ProblemKind::FailoverUnknown, "failover.unknown"},
     KindCode{ProblemKind::DesignRisk, "failover.designRisk"},
+    KindCode{ProblemKind::OptionalDevice, "failover.optionalDevice"},
+    KindCode{ProblemKind::MixedReleases, "cluster.mixedReleases"},
 };
 } // namespace
 

@@ -77,9 +77,13 @@ enum class ProblemKind : quint8 {
     NoHaGuest,
     FailoverUnknown,
     DesignRisk,
+    OptionalDevice, // the guest would fail over without it
+    MixedReleases,
     RestartPending,
     FailoverUntested,
     JobUnreadable,
+    JobsUnknown,
+    QuorumNodeEligible, // HA may place guests on a third node that should only vote
 
     Check // any other check result; has the code of its check
 };
@@ -116,7 +120,8 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "resume-job",
                                                      "abandon-job"};
 
-// A user's decision to accept a problem. It silences the alerts but changes no verdict.
+// A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
+// guest's unchecked setting, through ClusterSnapshot::acceptedSettings.
 struct Acceptance {
     QString problem; // the problem's id
     VerdictState state = VerdictState::Ok; // the problem's state when it was accepted

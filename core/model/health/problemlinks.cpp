@@ -3,6 +3,8 @@
 #include "core/model/health/problemlinks.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/jobintent.h"
+#include "core/model/health/fitproblems.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -121,6 +123,8 @@ bool followsFromGuest(const Problem &cause, const Problem &effect)
 bool explains(const Problem &cause, const Problem &effect)
 {
     using enum ProblemKind;
+    if (isSettingProblem(effect)) // it remains when any other problem is fixed
+        return false;
     if (isNodeProblem(cause.kind))
         return followsFromNodeLoss(cause, effect);
     switch (cause.kind) {
@@ -160,6 +164,10 @@ bool explains(const Problem &cause, const Problem &effect)
     case GuestUnknown:
     case Replica:
         return followsFromGuest(cause, effect);
+    case JobUnfinished:
+        return effect.kind == ClusterStopped
+            && cause.subject == JobIntent{JobKind::ClusterStop}.jobId();
+    case QuorumNodeEligible:
     case ServiceUnknown:
     case DataUnknown:
         return effect.kind == FailoverUnknown;
@@ -202,6 +210,9 @@ void applyAcceptances(Problems &problems, const QList<Acceptance> &acceptances,
         return;
     for (Problem &problem : problems) {
         const Acceptance *acceptance = firstWith(acceptances, &Acceptance::problem, problem.id());
+        // The code alone covers all unchecked settings, but only silences their alerts.
+        if (!acceptance && problem.kind == ProblemKind::FailoverUnknown)
+            acceptance = firstWith(acceptances, &Acceptance::problem, problem.code());
         if (acceptance && isInForce(*acceptance, now)
             && rank(problem.state) <= rank(acceptance->state))
             problem.acceptance = *acceptance;

@@ -20,8 +20,10 @@ public:
     GuestFate checkDisksOn(const NodeName &to, const GuestView &guest, bool apart) const;
     // Checks every DRBD resource that the guest uses or may use.
     GuestFate checkAllReplicasOn(const NodeName &to, const GuestView &guest, bool apart) const;
-    // Checks the guest's bridges and passed-through devices.
+    // Checks the guest's bridges, passed-through devices, processor and machine version.
     GuestFate checkNetworksOn(const NodeName &to, const GuestView &guest) const;
+    // The worse result of checkDisksOn() and checkNetworksOn().
+    GuestFate checkStartOn(const NodeName &to, const GuestView &guest) const;
     // Whether the node has enough memory for all these guests at once.
     Consequence checkMemoryFor(const QList<GuestView> &guests, const NodeName &to) const;
     // The first resource for which `lost` has data that `to` lacks, whether or not a guest uses it.
@@ -42,7 +44,6 @@ private:
                            bool apart) const;
     void checkDrbdReplica(GuestFate &fate, const ReplicationView &copy, const NodeName &to,
                           bool apart) const;
-    void checkBridges(GuestFate &fate, const NodeName &to) const;
 
     const ClusterSnapshot &m_snapshot;
     const QList<ReplicationView> m_copies;

@@ -6,9 +6,12 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
 #include "core/model/facts/firstof.h"
-#include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/prediction/guestfit.h"
+#include "core/model/prediction/hardwarefit.h"
 #include "core/model/prediction/nodeprovisions.h"
+#include "core/stack/pve/harules.h"
+#include "core/stack/pve/haservices.h"
 #include "core/stack/pve/newerwriteschecks.h"
 
 #include <QRegularExpression>
@@ -22,6 +25,8 @@ namespace
 {
 struct CheckedMove {
     ActionPlan &plan;
+    MessageList &permanent; // the reasons that are part of the design, and not faults
+
     const GuestView &guest;
     MoveMode mode;
     const Machine &source;
@@ -39,6 +44,13 @@ struct CheckedMove {
                           {guestName(guest), target.name.text(), MessageList{reason}});
         if (!firstWith(plan.findings, &Finding::text, text))
             block(plan, id, text, "P29", {evidence});
+    }
+
+    void blockPermanently(const char *id, const Message &reason, const EvidenceRef &evidence) const
+    {
+        blockFor(id, reason, evidence);
+        if (!reason.isEmpty())
+            permanent << reason;
     }
 };
 
@@ -62,24 +74,19 @@ Message hostPathObstacle(const CheckedMove &move, const GuestDisk &disk)
 
 Message storageObstacle(const CheckedMove &move, const GuestDisk &disk, const Storage &storage)
 {
-    for (const NodeName &node : {move.target.name, move.source.name}) {
-        if (!isEnabledOn(storage, node))
-            return Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
-                               {node.text(), storage.id});
+    for (const Machine *node : {&move.target, &move.source}) {
+        const std::optional<Misfit> misfit = storageMisfitOn(*node, storage);
+        if (misfit && misfit->aspect == FitAspect::StorageScope)
+            return misfit->why;
     }
     const QString content = move.guest.isContainer ? u"rootdir"_s : u"images"_s;
     if (!isIsoVolume(disk) && !storage.contents.isEmpty() && !storage.contents.contains(content))
         return Message::tr("storage %1 lacks the content type “%2” in storage.cfg",
                            {storage.id, content});
     // A shared volume is not copied, so the target needs it only to run the guest.
-    if (isShared(storage) && (move.mode == MoveMode::Stopped || !move.files.disks.contains(disk)))
+    if (isShared(storage))
         return {};
-    for (const PoolStatus &status : poolsOf(move.snapshot)) {
-        if (status.node == move.target.name && status.pool.name == poolOf(storage)
-            && status.state >= PoolState::NotImported)
-            return status.verdict.headline;
-    }
-    return inactiveStorageOn(move.target, storage.id).value_or(UnmetNeed()).why;
+    return storageMisfitOn(move.target, storage).value_or(Misfit()).why;
 }
 
 bool canMoveSnapshotsOf(const CheckedMove &move, const GuestDisk &disk, const Storage &storage)
@@ -123,7 +130,7 @@ void checkMovedVolume(const CheckedMove &move, const GuestDisk &disk)
 {
     const EvidenceRef line = evidenceAtLine(move.source.guestStorage, disk.line);
     if (disk.storage.isEmpty())
-        return move.blockFor("migrate.path", hostPathObstacle(move, disk), line);
+        return move.blockPermanently("migrate.path", hostPathObstacle(move, disk), line);
     const Storage builtIn{.id = u"local"_s, .type = u"dir"_s, .volumeGroup = {}};
     const Storage *storage = firstWith(move.files.storages, &Storage::id, disk.storage);
     if (!storage && disk.storage == builtIn.id)
@@ -136,58 +143,103 @@ void checkMovedVolume(const CheckedMove &move, const GuestDisk &disk)
     move.blockFor("migrate.local", localVolumeObstacle(move, disk, *storage), line);
 }
 
-// Whether a mapped PCI device migrates live depends on its mapping.
-void checkMovedDevices(const CheckedMove &move)
+QStringList unmovableDevicesOf(const CheckedMove &move)
 {
     const GuestSettings settings = move.files.settings.value(move.guest.id);
     QStringList devices = unmappedDevicesOf(settings);
-    if (move.mode == MoveMode::Live)
-        devices << settings.mappedDevices.filter(u"usb"_s);
-    if (!devices.isEmpty())
-        move.blockFor("migrate.devices",
-                      Message::tr("it uses local devices on %1: %2",
-                                  {move.source.name.text(), devices.join(u", ")}),
-                      evidenceAtLine(move.source.guestStorage, settings.deviceLine));
+    if (move.mode != MoveMode::Live)
+        return devices;
+    for (const GuestNeed &need : needsOfGuest(move.guest.id, move.target)) {
+        if (need.key.startsWith(u"virtiofs"))
+            devices << need.key;
+    }
+    return devices + settings.mappedDevices.filter(u"usb"_s);
 }
 
-void checkBridgesOnTarget(const CheckedMove &move)
+void checkMovedDevices(const CheckedMove &move)
 {
-    const NetInterfaces *here = freshFact(move.source, move.source.interfaces);
-    const NetInterfaces *there = freshFact(move.target, move.target.interfaces);
-    if (!here || !there)
-        return;
-    const GuestSettings settings = move.mode == MoveMode::Live
-        ? move.files.settings.value(move.guest.id)
-        : startupOf(move.guest.id, move.files).settings;
-    for (const QString &bridge : settings.bridges) {
-        if (firstWith(*here, &NetInterface::name, bridge)
-            && !firstWith(*there, &NetInterface::name, bridge))
-            move.blockFor(
-                "migrate.bridge",
-                Message::tr("bridge %1 exists only on %2", {bridge, move.source.name.text()}),
-                move.target.interfaces.evidence);
+    const GuestSettings settings = move.files.settings.value(move.guest.id);
+    const auto reasonFor = [&move](const QStringList &devices) {
+        return Message::tr("it uses local devices on %1: %2",
+                           {move.source.name.text(), devices.join(u", ")});
+    };
+    if (const QStringList devices = unmovableDevicesOf(move); !devices.isEmpty())
+        move.blockPermanently("migrate.devices", reasonFor(devices),
+                              evidenceAtLine(move.source.guestStorage, settings.deviceLine));
+    // Few mapped PCI devices migrate live, and only Proxmox VE's pre-check knows which.
+    if (move.mode == MoveMode::Live && !settings.mappedDevices.isEmpty())
+        move.permanent << reasonFor(settings.mappedDevices);
+}
+
+// A running VM keeps the processor and the machine version with which it was started.
+void checkRunningHardware(const CheckedMove &move)
+{
+    if (usesHostProcessor(move.files.settings.value(move.guest.id))
+        && haveDifferentProcessors(move.source, move.target))
+        move.blockPermanently(
+            "migrate.processor",
+            Message::tr("it uses the host CPU, and the nodes have different CPUs"),
+            move.target.capacity.evidence);
+    if (mayRunNewerMachine(move.guest.id, move.source, move.target))
+        warn(move.plan, "migrate.release",
+             Message::tr("%2 has an older QEMU than %3. The live migration of %1 fails if the VM "
+                         "was started with the newer one",
+                         {guestName(move.guest), move.target.name.text(), move.source.name.text()}),
+             "P29", {move.target.hypervisor.evidence});
+}
+
+void blockForMisfit(const CheckedMove &move, const Misfit &misfit)
+{
+    switch (misfit.aspect) {
+    case FitAspect::StorageScope:
+        return move.blockPermanently("migrate.storage", misfit.why, misfit.evidence);
+    case FitAspect::Storage:
+        return move.blockFor("migrate.storage", misfit.why, misfit.evidence);
+    case FitAspect::File:
+        return move.blockFor("migrate.missing", misfit.why, misfit.evidence);
+    case FitAspect::Bridge:
+        return move.blockFor("migrate.bridge", misfit.why, misfit.evidence);
+    case FitAspect::Device:
+        return move.blockPermanently("migrate.missing", misfit.why, misfit.evidence);
+    case FitAspect::Processor:
+        return move.blockPermanently("migrate.processor", misfit.why, misfit.evidence);
+    case FitAspect::MachineVersion:
+        return move.blockPermanently("migrate.machine", misfit.why, misfit.evidence);
     }
 }
 
-void checkNeedsOnTarget(const CheckedMove &move)
+void checkFitOfTarget(const CheckedMove &move)
 {
-    const GuestNeeds *needs = freshFact(move.target, move.target.guestNeeds);
-    if (!needs)
-        return;
-    const QStringList devices = unmappedDevicesOf(move.files.settings.value(move.guest.id));
-    for (const GuestNeed &need : *needs) {
-        if (need.guest != move.guest.id || need.state != NeedState::Missing)
+    const bool isLive = move.mode == MoveMode::Live;
+    QStringList reported = unmovableDevicesOf(move);
+    for (const GuestDisk &disk : move.files.disks) {
+        if (disk.guest == move.guest.id && isIsoVolume(disk))
+            reported << disk.slot;
+    }
+    const QString name = guestName(move.guest);
+    ActionPlan doubts;
+    for (const Misfit &misfit :
+         misfitsOn(move.target.name, move.guest, move.files, move.snapshot,
+                   isLive ? GuestArrival::LiveMigration : GuestArrival::Start)) {
+        const bool isNeed = misfit.aspect == FitAspect::File || misfit.aspect == FitAspect::Device;
+        if (isNeed && reported.contains(misfit.key))
             continue;
-        const bool isReported = devices.contains(need.key) || need.name.contains(u":iso/");
-        // A raw mount entry can be optional, and only a start generates the cloud-init drive.
-        const bool mayBeUnneeded = need.key == u"lxc.mount.entry"
-            || (need.key == u"cicustom" && move.mode == MoveMode::Live);
-        if (!isReported && !mayBeUnneeded)
-            move.blockFor("migrate.missing",
-                          Message::tr("%1 (%2) is missing or unusable on %3",
-                                      {need.name, need.key, move.target.name.text()}),
-                          move.target.guestNeeds.evidence);
+        if (misfit.effect == FitEffect::PreventsStart) {
+            blockForMisfit(move, misfit);
+        } else if (misfit.effect == FitEffect::StartsWithout) {
+            warn(doubts, "migrate.optional", Message::tr("%1: %2", {name, MessageList{misfit.why}}),
+                 "P29");
+        } else if (misfit.effect != FitEffect::Accepted) {
+            // A failed live migration leaves the guest running, and a missing fact may arrive
+            // before the plan runs.
+            const bool isRisk = !isLive && misfit.effect == FitEffect::Unchecked;
+            addFinding(doubts, isRisk ? Severity::Warning : Severity::Note, "migrate.unchecked",
+                       Message::tr("%1 may not start on %2: %3",
+                                   {name, move.target.name.text(), MessageList{misfit.why}}),
+                       "P29");
+        }
     }
+    addFindingsOnce(move.plan, doubts.findings);
 }
 
 void checkJobOfMove(const CheckedMove &move)
@@ -210,23 +262,22 @@ void checkJobOfMove(const CheckedMove &move)
                          {guestName(move.guest)}),
              "P29");
 }
-} // namespace
 
-void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName &target,
-                       MoveMode mode, const ClusterSnapshot &snapshot)
+// Returns the permanent obstacles.
+MessageList addMoveObstacles(ActionPlan &plan, const GuestView &guest, const NodeName &target,
+                             MoveMode mode, const ClusterSnapshot &snapshot)
 {
     const Machine &source = machineOf(snapshot, guest.hosts.value(0, guest.home));
-    if (source.name == target)
-        return;
-    warnOfErasedWrites(plan, guest.id, snapshot);
     const GuestStorage *files = freshFact(source, source.guestStorage);
     if (!files) {
         if (mode == MoveMode::Restart)
             block(plan, "migrate.disks",
                   Message::tr("The storage used by %1 is unknown", {guestName(guest)}), "P29");
-        return;
+        return {};
     }
+    MessageList permanent;
     const CheckedMove move{.plan = plan,
+                           .permanent = permanent,
                            .guest = guest,
                            .mode = mode,
                            .source = source,
@@ -239,9 +290,32 @@ void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName 
     }
     checkMovedDevices(move);
     checkJobOfMove(move);
-    if (mode == MoveMode::Stopped)
+    if (mode == MoveMode::Live)
+        checkRunningHardware(move);
+    if (mode != MoveMode::Stopped)
+        checkFitOfTarget(move);
+    return permanent;
+}
+} // namespace
+
+void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName &target,
+                       MoveMode mode, const ClusterSnapshot &snapshot)
+{
+    if (guest.hosts.value(0, guest.home) == target)
         return;
-    checkBridgesOnTarget(move);
-    checkNeedsOnTarget(move);
+    warnOfErasedWrites(plan, guest.id, snapshot);
+    addMoveObstacles(plan, guest, target, mode, snapshot);
+}
+
+Message permanentMoveObstacleOf(const GuestView &guest, const NodeName &target,
+                                const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = guest.service ? currentHaStatus(snapshot) : nullptr;
+    if (const PveHaRule *rule
+        = status ? findBanningRule(guest.service->name, target, *status) : nullptr)
+        return Message::tr("a rule bans it from %1: %2", {target.text(), rule->name});
+    ActionPlan trial;
+    const MoveMode mode = guest.isContainer ? MoveMode::Restart : MoveMode::Live;
+    return addMoveObstacles(trial, guest, target, mode, snapshot).value(0);
 }
 } // namespace Core

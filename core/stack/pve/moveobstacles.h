@@ -14,4 +14,8 @@ enum class MoveMode : quint8 { Live, Restart, Stopped };
 // replication that the move runs.
 void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName &target,
                        MoveMode mode, const ClusterSnapshot &snapshot);
+// The obstacle that keeps a running guest on its node by design, such as a host device. Empty if
+// there is none, or only a fault that the user should fix.
+Message permanentMoveObstacleOf(const GuestView &guest, const NodeName &target,
+                                const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -14,6 +14,7 @@
 #include "core/stack/pve/jobsteps.h"
 #include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/pvemembership.h"
+#include "core/stack/pve/quorumnodeplans.h"
 #include "core/stack/pve/replicateplan.h"
 
 namespace Core
@@ -105,17 +106,13 @@ ClusterSnapshot withPlannedReplicas(const ProtectDraft &draft)
 bool checkProtectable(ProtectDraft &draft, const GuestView &guest, const Takeover &takeover)
 {
     const NodeName peer = draft.peerOf(guest);
-    bool checked = true;
-    for (const GuestFate &fate :
-         {takeover.checkDisksOn(peer, guest, false), takeover.checkNetworksOn(peer, guest)}) {
-        const QList<Argument> args{guestName(guest), peer.text(), MessageList{fate.why}};
-        if (fate.fate == Fate::Unknown)
-            draft.warn("protect.unchecked", Message::tr("%1 may not start on %2: %3", args));
-        else if (fate.fate != Fate::Restarts)
-            draft.block("protect.unfit", Message::tr("%1 could not start on %2: %3", args));
-        checked = checked && fate.fate == Fate::Restarts;
-    }
-    return checked;
+    const GuestFate fate = takeover.checkStartOn(peer, guest);
+    const QList<Argument> args{guestName(guest), peer.text(), MessageList{fate.why}};
+    if (fate.fate == Fate::Unknown)
+        draft.warn("protect.unchecked", Message::tr("%1 may not start on %2: %3", args));
+    else if (fate.fate != Fate::Restarts)
+        draft.block("protect.unfit", Message::tr("%1 could not start on %2: %3", args));
+    return fate.fate == Fate::Restarts;
 }
 
 // Without a quorum server, HA resets the healthy node when the other one fails.
@@ -252,7 +249,11 @@ ActionPlan planProtect(const Verb &verb, const ClusterSnapshot &snapshot)
     if (draft.plan.blocked())
         return draft.plan;
     addFirstReplications(draft);
-    if (draft.plan.steps.empty()
+    for (const GuestView &guest : std::as_const(draft.guests)) {
+        if (guest.service)
+            draft.add(keepOnPairSteps(draft.plan, guest.service->name, snapshot));
+    }
+    if (draft.plan.steps.empty() && !draft.plan.blocked()
         && std::ranges::all_of(draft.guests, &GuestView::highlyAvailable)) {
         draft.block("protect.done",
                     Message::tr("Already under HA, with nothing left to replicate: %1",

@@ -9,6 +9,8 @@
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pveguests.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/quorumnodeplans.h"
+#include "core/stack/pve/quorumnoderules.h"
 
 namespace Core
 {
@@ -22,14 +24,13 @@ ServiceName sidOf(const GuestDraft &draft)
                        + QString::number(draft.guest.id));
 }
 
-// HA can start a guest on another node only if its disks are available there.
-void warnAboutUnavailableDisks(GuestDraft &draft)
+void warnIfPeerCannotStart(GuestDraft &draft)
 {
     const QList<ReplicationView> copies = replicationOf(draft.snapshot);
     const NodeName peer = peerOf(draft.snapshot, draft.node());
     if (peer.isEmpty())
         return;
-    const GuestFate fate = Takeover(draft.snapshot, copies).checkDisksOn(peer, draft.guest, false);
+    const GuestFate fate = Takeover(draft.snapshot, copies).checkStartOn(peer, draft.guest);
     if (fate.fate == Fate::StaysDown)
         draft.warn("service.disks",
                    Message::tr("HA would not be able to start the guest on %1: %2",
@@ -51,13 +52,16 @@ void planAddToHa(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                                "will apply again",
                                {draft.name()}));
     checkLrm(draft.plan, draft.node(), draft.snapshot);
-    warnAboutUnavailableDisks(draft);
+    warnIfPeerCannotStart(draft);
+    const std::vector<Step> restriction = keepOnPairSteps(draft.plan, sid, draft.snapshot);
+    const bool isResource = isIgnored || !restriction.empty();
+    draft.add(restriction);
     const bool runs = !draft.guest.hosts.isEmpty(); // HA keeps the current state
     const HaServiceGoal goal{.service = sid,
                              .state = runs ? HaGoalState::Running : HaGoalState::Stopped,
                              .staysUp = true};
     draft.add(haCommandStep(by, draft.plan.title,
-                            {isIgnored ? QStringLiteral("set") : QStringLiteral("add"), sid.text(),
+                            {isResource ? QStringLiteral("set") : QStringLiteral("add"), sid.text(),
                              QStringLiteral("--state"),
                              runs ? QStringLiteral("started") : QStringLiteral("stopped")},
                             {.services = {goal}, .workers = {draft.node()}}, 180s));
@@ -68,7 +72,7 @@ void warnOfLostRules(GuestDraft &draft, const PveHaStatus &status)
 {
     const ServiceName sid = sidOf(draft);
     for (const PveHaRule &rule : status.rules) {
-        if (!rule.services.contains(sid))
+        if (!rule.services.contains(sid) || rule.name == pairRuleName)
             continue;
         const char *text = QT_TRANSLATE_NOOP("Core",
                                              "%1 will be removed from HA rule %2. Adding the guest "

@@ -104,7 +104,8 @@ void checkCapacityForVms(NodeDraft &draft, const QList<GuestView> &guests, const
     checkTargetCapacity(checked, moves, draft.snapshot);
     checked.findings.removeIf([](const Finding &finding) {
         return finding.id == u"migrate.asked" || finding.id == u"migrate.locked"
-            || finding.id == u"migrate.devices";
+            || finding.id == u"migrate.devices"
+            || (finding.id == u"migrate.processor" && finding.severity == Severity::Blocker);
     });
     addFindingsOnce(draft.plan, checked.findings);
 }

@@ -14,8 +14,10 @@
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/pvedrain.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/quorumnodeplans.h"
 
 #include <algorithm>
 
@@ -82,8 +84,10 @@ HaGoal planMaintenanceEntry(const LeavingNode &leaving)
     const QString node = leaving.node.text();
     const QString peer = leaving.peer.text();
     HaGoal goal = maintenanceGoal(leaving.node, true);
-    if (checkArmed(plan, leaving.snapshot) || checkHaTarget(plan, leaving.node, leaving.snapshot))
+    if (blockWithThreeNodes(plan, leaving.snapshot) || checkArmed(plan, leaving.snapshot)
+        || checkHaTarget(plan, leaving.node, leaving.snapshot))
         return goal;
+    checkGuestsStayOnPair(plan, Severity::Blocker, leaving.node, leaving.snapshot);
     QList<GuestView> unmanaged = guestsOn(leaving.node, leaving.snapshot);
     unmanaged.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
     if (!unmanaged.isEmpty())
@@ -167,15 +171,18 @@ QList<ServiceName> planFailover(const LeavingNode &leaving)
     QList<ServiceName> recovered;
     QList<ServiceName> down = leaving.pinned;
     for (const GuestView &guest : guestsOfServices(leaving.movable, leaving.snapshot)) {
-        const bool starts = peerWorks
-            && takeover.checkDisksOn(leaving.peer, guest, false).fate != Fate::StaysDown;
+        const bool starts
+            = peerWorks && takeover.checkStartOn(leaving.peer, guest).fate != Fate::StaysDown;
         (starts ? recovered : down) << guest.service->name;
-        if (starts && !localDisksOf(guest.id, leaving.peer, leaving.snapshot).replicated.isEmpty())
+        if (starts
+            && !localDisksOf(guest.id, leaving.peer, leaving.snapshot).replicated.isEmpty()) {
+            expectNewerWrites(leaving.plan, guest.id);
             warn(leaving.plan, "services.replica",
                  Message::tr("%1 will start from its replica, and changes made since the last "
                              "replication will be lost. To keep them, migrate the guest first",
                              {guestName(guest)}),
                  "rule 13");
+        }
     }
     if (!down.isEmpty()) {
         const Message text
@@ -285,6 +292,11 @@ std::vector<Step> planShutdownPolicy(ActionPlan &plan, const Verb &verb,
         return {};
     const LeavingNode leaving(plan, verb.node, snapshot, *status);
     const PveShutdownPolicy policy = effectivePolicy(leaving, reboots);
+    if (policy != PveShutdownPolicy::Freeze) {
+        if (blockWithThreeNodes(plan, snapshot))
+            return {};
+        checkGuestsStayOnPair(plan, Severity::Blocker, verb.node, snapshot);
+    }
     QList<ServiceName> onPeer;
     if (policy == PveShutdownPolicy::Migrate) {
         planMigrateBeforeShutdown(leaving);
@@ -361,6 +373,13 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
 ActionPlan planPvePower(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     ActionPlan plan = planCorosyncNodeWith(verb, snapshot, planShutdownPolicy);
+    // Cutting the power must stay possible, and a shutdown also recovers the stopped guests.
+    if (!plan.blocked() && plan.changes.nodes.contains(verb.node) && verb.kind != VerbKind::PowerOn
+        && verb.kind != VerbKind::RebootNode)
+        checkGuestsStayOnPair(plan, Severity::Warning, verb.node, snapshot);
+    if (plan.changes.nodes.contains(verb.node) && verb.kind != VerbKind::RebootNode
+        && verb.kind != VerbKind::ShutDownNode)
+        warnOfReplicaRestarts(plan, verb.node, snapshot);
     if (plan.changes.nodes.contains(verb.node) && isBackupRunningOn(verb.node, snapshot))
         warn(plan, "node.backup",
              Message::tr("A backup is running on %1, and will fail", {verb.node.text()}));

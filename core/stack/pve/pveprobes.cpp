@@ -3,6 +3,7 @@
 #include "core/stack/pve/pveprobes.h"
 
 #include "core/base/nodescript.h"
+#include "core/parse/corosyncdepartures.h"
 #include "core/parse/guestneeds.h"
 #include "core/parse/proxmoxve.h"
 #include "core/parse/proxmoxveha.h"
@@ -81,6 +82,34 @@ QList<Fact> replicationStateFacts(const ProbeResult &result, const std::optional
     return {copies};
 }
 
+QList<Fact> guestNeedsFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    return {parseObserved(result, failure, parseGuestNeeds),
+            parseObserved(result, failure, parseHypervisor)};
+}
+
+// In maintenance, pve-ha-lrm keeps its mode during a shutdown, so only corosync shows how a node
+// left. The journal is read only while a member is offline, or if this login cannot check that.
+Probe departuresProbe(const MachineContext &context)
+{
+    Probe probe;
+    probe.id = ProbeId(u"corosync-departures"_s);
+    probe.source = u"journalctl -t corosync"_s;
+    probe.script = "f=" + quotedRootPath(context, u"/etc/pve/.members"_s) + R"sh(
+grep -qs '"online": *0' "$f"
+[ $? != 1 ] || exit 0
+journalctl -q -b --no-pager -o cat -t corosync -n 500 |
+  grep -F -e 'was formed. Members' -e 'Failed to receive the leave message' || [ $? = 1 ]
+)sh";
+    probe.period = 2min;
+    probe.timeout = 10s;
+    probe.channel = ProbeChannel::Heavy;
+    probe.setting = true; // no action waits for it
+    probe.follows = ProbeId(u"pve-members"_s);
+    probe.facts = parseFacts<parseCorosyncDepartures>;
+    return probe;
+}
+
 Probe guestNeedsProbe(const MachineContext &context)
 {
     Probe probe;
@@ -94,9 +123,11 @@ Probe guestNeedsProbe(const MachineContext &context)
     probe.setting = true;
     // Each guest's file costs several calls into pmxcfs.
     probe.follows = ProbeId(u"pve-versions"_s);
-    probe.traces = fileTraces(
-        context, {u"/var/lib/vz/snippets"_s, u"/var/lib/vz/template/iso"_s, u"/dev"_s}, 5min);
-    probe.facts = parseFacts<parseGuestNeeds>;
+    probe.traces = fileTraces(context,
+                              {u"/var/lib/vz/snippets"_s, u"/var/lib/vz/template/iso"_s, u"/dev"_s,
+                               u"/var/lib/dpkg/status"_s},
+                              5min);
+    probe.facts = guestNeedsFacts;
     probe.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the guest configuration files on %1");
     return probe;
 }
@@ -143,7 +174,8 @@ QList<Probe> pveProbes(const MachineContext &context)
     modes.channel = ProbeChannel::Heavy; // the journal may be large, and the disk busy
     modes.timeout = 10s;
     modes.facts = parseFacts<parsePveModes>;
-    return QList<Probe>{members, ha, copies, modes, guestNeedsProbe(context)} + zfsProbes(context)
-        + pveHistoryProbes(context);
+    return QList<Probe>{
+               members, ha, copies, modes, departuresProbe(context), guestNeedsProbe(context)}
+    + zfsProbes(context) + pveHistoryProbes(context);
 }
 } // namespace Core

@@ -2,13 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pveupdate.h"
 
-#include "core/action/guest/migrateroom.h"
 #include "core/action/steps/guestplan.h"
 #include "core/stack/corosync/corosyncrestart.h"
 #include "core/stack/corosync/updateplan.h"
 #include "core/stack/pve/guestlocks.h"
-#include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/moveobstacles.h"
 #include "core/stack/pve/pvedrain.h"
 #include "core/stack/pve/pveplan.h"
 
@@ -42,45 +41,13 @@ Expected<void> checkNoHaGuestLeft(const NodeName &node, const ClusterSnapshot &s
     return {};
 }
 
-// Returns an empty message if there is no known obstacle to a migration.
-Message migrationObstacleOf(const GuestView &guest, const GuestStorage &files,
-                            const ClusterSnapshot &snapshot)
-{
-    const NodeName host = guest.hosts.first();
-    const NodeName peer = peerOf(snapshot, host);
-    const PveHaStatus *status = guest.service ? currentHaStatus(snapshot) : nullptr;
-    if (const PveHaRule *rule
-        = status ? findBanningRule(guest.service->name, peer, *status) : nullptr)
-        return Message::tr("a rule bans it from %1: %2", {peer.text(), rule->name});
-    const GuestSettings settings = files.settings.value(guest.id);
-    QStringList devices = settings.devices;
-    for (const GuestDisk &disk : files.disks) {
-        if (disk.guest != guest.id)
-            continue;
-        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
-        if (storage && !isEnabledOn(*storage, peer))
-            return Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
-                               {peer.text(), storage->id});
-        if (disk.storage.isEmpty() && !disk.markedShared)
-            devices << disk.slot;
-    }
-    if (!devices.isEmpty())
-        return Message::tr("it uses local devices on %1: %2", {host.text(), devices.join(u", ")});
-    const Capacity *sourceCapacity = freshFact(snapshot, host, &Machine::capacity);
-    const Capacity *targetCapacity = freshFact(snapshot, peer, &Machine::capacity);
-    if (usesHostProcessor(settings) && sourceCapacity && targetCapacity
-        && sourceCapacity->processor != targetCapacity->processor)
-        return Message::tr("it uses the host CPU, and the nodes have different CPUs");
-    return {};
-}
-
 QMap<int, Message> immovablePveGuests(const ClusterSnapshot &snapshot)
 {
     QMap<int, Message> guests;
-    for (const NodeFact<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
-        for (const GuestView &guest : guestsOn(node.machine.name, snapshot)) {
-            if (const Message reason = migrationObstacleOf(guest, node.reported, snapshot);
-                !reason.isEmpty())
+    for (const NodeName &node : nodesOf(snapshot)) {
+        for (const GuestView &guest : guestsOn(node, snapshot)) {
+            const Message reason = permanentMoveObstacleOf(guest, peerOf(snapshot, node), snapshot);
+            if (!reason.isEmpty())
                 guests.insert(guest.id, reason);
         }
     }

@@ -8,8 +8,9 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/forcedquorum.h"
-#include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/prediction/guestfit.h"
+#include "core/model/prediction/nodeprovisions.h"
 #include "core/stack/pve/haservices.h"
 
 #include <algorithm>
@@ -40,13 +41,7 @@ std::optional<QDateTime> checkTakeoverDisk(GuestDraft &draft, const GuestDisk &d
                                            const Storage &storage, const NodeName &survivor,
                                            const TakeoverEvidence *evidence)
 {
-    if (!isEnabledOn(storage, survivor)) {
-        draft.block("takeover.storage",
-                    Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
-                                {survivor.text(), storage.id}));
-        return std::nullopt;
-    }
-    if (!isLocal(disk, storage))
+    if (!isLocal(disk, storage) || providesImage(machineOf(draft.snapshot, survivor), disk))
         return std::nullopt;
     const QList<Argument> args{disk.slot, draft.name(), disk.volume, survivor.text()};
     if (disk.volume.startsWith(u"iso/")) {
@@ -61,18 +56,36 @@ std::optional<QDateTime> checkTakeoverDisk(GuestDraft &draft, const GuestDisk &d
         return std::nullopt;
     const std::optional<QDateTime> taken
         = isReplicated ? replicaTimeOf(disk, storage, *evidence) : std::nullopt;
-    const ZfsPools *pools = freshFact(draft.snapshot, survivor, &Machine::zfsPools);
-    const ZfsPool *pool = pools ? firstWith(*pools, &ZfsPool::name, poolOf(storage)) : nullptr;
-    if (pool && pool->health == u"SUSPENDED") // its replicas were not listed
-        draft.block("takeover.storage",
-                    Message::tr("pool %1 is not available on %2", {pool->name, survivor.text()}));
-    else if (!taken)
+    if (!taken)
         draft.block("takeover.disk",
                     Message::tr("Disk %1 of %2 (%3) has no replica on %4. Repair the failed node, "
                                 "or restore the guest from a backup",
                                 args),
                     lostDataRule);
     return taken;
+}
+
+void reportTakeoverMisfit(GuestDraft &draft, const Misfit &misfit, const GuestSettings &settings,
+                          const NodeName &survivor)
+{
+    const QList<Argument> args{draft.name(), survivor.text(), MessageList{misfit.why}};
+    ActionPlan found;
+    if (misfit.effect == FitEffect::PreventsStart) {
+        block(found, concernsStorage(misfit) ? "takeover.storage" : "takeover.devices",
+              Message::tr("%1 could not start on %2: %3", args));
+    } else if (misfit.effect == FitEffect::Unchecked
+               && unmappedDevicesOf(settings).contains(misfit.key)) {
+        // The same address may be a different device on the surviving node.
+        block(found, "takeover.devices",
+              Message::tr("%1 uses local devices on %2: %3",
+                          {draft.name(), draft.guest.home.text(), misfit.key}));
+    } else if (misfit.effect >= FitEffect::Unchecked) {
+        warn(found, "takeover.unchecked", Message::tr("%1 may not start on %2: %3", args));
+    } else if (misfit.effect == FitEffect::StartsWithout) {
+        warn(found, "takeover.optional",
+             Message::tr("%1: %2", {draft.name(), MessageList{misfit.why}}));
+    }
+    addFindingsOnce(draft.plan, found.findings);
 }
 
 void reportLostChanges(GuestDraft &draft, const QDateTime &taken, const QDateTime &now)
@@ -156,7 +169,13 @@ void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
                            Message::tr("The storage used by %1 is unknown", {draft.name()}));
     std::optional<QDateTime> oldest;
     const GuestStartup startup = startupOf(draft.guest.id, *files);
+    const Misfits misfits = misfitsOn(survivor, draft.guest, *files, draft.snapshot);
+    for (const Misfit &misfit : misfits)
+        reportTakeoverMisfit(draft, misfit, startup.settings, survivor);
     for (const GuestDisk &disk : startup.disks) {
+        const Misfit *reported = firstWith(misfits, &Misfit::key, disk.slot);
+        if (reported && reported->effect == FitEffect::PreventsStart)
+            continue;
         const Storage *storage = firstWith(files->storages, &Storage::id, disk.storage);
         const std::optional<QDateTime> taken
             = checkTakeoverDisk(draft, disk, storage ? *storage : Storage(), survivor, evidence);
@@ -165,12 +184,6 @@ void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
     }
     if (oldest && evidence)
         reportLostChanges(draft, *oldest, evidence->now);
-    // The same address may be a different device on the surviving node.
-    const QStringList devices = unmappedDevicesOf(startup.settings);
-    if (!devices.isEmpty())
-        draft.block("takeover.devices",
-                    Message::tr("%1 uses local devices on %2: %3",
-                                {draft.name(), draft.guest.home.text(), devices.join(u", "_s)}));
 }
 
 void checkLostNodeIsDown(GuestDraft &draft, const NodeName &lost, const TakeoverEvidence *evidence)

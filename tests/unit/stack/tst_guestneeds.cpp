@@ -1,6 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/model/prediction/nodeprovisions.h"
+#include "core/base/clock.h"
+#include "core/collect/snapshotstore.h"
+#include "core/incidents/acceptances.h"
+#include "core/incidents/incidentstore.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/health/fitproblems.h"
+#include "core/session/acceptedsettings.h"
 #include "tests/testmain.h"
 #include "tests/unit/probedpair.h"
 
@@ -78,7 +84,8 @@ private slots:
         row("serial1: /dev/ttyUSB0", Warning, "/dev/ttyUSB0");
         row("dev0: gid=44,path=/dev/dri/card0", Warning, "/dev/dri/card0");
         row("usb0: spice,usb3=1\nusb1: host=046D:C52B\nusb2: mapping=key", Ok);
-        row("usb0: host=1234:5678", Warning, "1234:5678");
+        row("usb0: host=1234:5678\nusb1: host=3-4", Ok);
+        row("usb0: mapping=other", Warning, "other");
         row("usb0: host=1-2", Unknown, "usb0");
         row("hostpci0: mapping=gpu,pcie=1", Ok);
         row("hostpci0: mapping=nic", Warning, "nic");
@@ -124,6 +131,80 @@ private slots:
         QCOMPARE(failoverWithoutUncheckedSettings(pair.snapshot).state, VerdictState::Ok);
         configureGuest(pair, "args: -S\nserial0: /dev/ttyS0");
         QCOMPARE(pair.problems("failover.guest"), u"failover.guest:101"_s);
+    }
+
+    void eachUncheckedSettingIsOneProblem()
+    {
+        ProbedPair pair;
+        configureGuest(pair, "args: -S\nhostpci0: 01:00.0");
+        const QString both = u"failover.unknown:101/args failover.unknown:101/hostpci0"_s;
+        QCOMPARE(pair.problems("failover.unknown"), both);
+        pair.snapshot.machines[pve1].capacity = {};
+        QCOMPARE(pair.problems("failover.unknown"), QString(u"failover.unknown "_s + both));
+        configureGuest(pair, "args: -S\nhostpci0: 01:00.0\nserial0: /dev/ttyS0");
+        QCOMPARE(pair.health().nextFailure.state, VerdictState::Warning);
+        QCOMPARE(pair.problems("failover.unknown"), both);
+    }
+
+    void acceptingEverySettingRestoresReady()
+    {
+        ProbedPair pair;
+        configureGuest(pair, "args: -S\nhostpci0: 01:00.0");
+        const SystemClock clock;
+        SnapshotStore store(clock);
+        IncidentStore incidents;
+        followAcceptedSettings(incidents, store, clock);
+        const auto failover = [&] {
+            pair.snapshot.acceptedSettings = store.current()->acceptedSettings;
+            return pair.health().nextFailure;
+        };
+        Acceptance acceptance{.problem = u"failover.unknown:101/args"_s,
+                              .state = VerdictState::Unknown,
+                              .at = clock.now(),
+                              .until = clock.now().addDays(1)};
+        incidents.mergeAcceptances({acceptance});
+        QTRY_VERIFY(logText(failover().reason).endsWith(u"pve1: hostpci0"));
+        acceptance.problem = u"failover.unknown:101/hostpci0"_s;
+        incidents.mergeAcceptances({acceptance});
+        QTRY_COMPARE(failover().state, VerdictState::Ok);
+        QVERIFY(pair.problems("failover.unknown").contains(acceptance.problem));
+        QVERIFY(acceptedSettingsOf({acceptance}, acceptance.until).isEmpty());
+        incidents.mergeAcceptances({revokedAcceptance(acceptance, clock.now())});
+        QTRY_COMPARE(failover().state, VerdictState::Unknown);
+    }
+
+    void anAcceptanceOfTheBareCodeOnlySilences()
+    {
+        ProbedPair pair;
+        configureGuest(pair, "args: -S");
+        const QList<Acceptance> stored{{u"failover.unknown"_s, VerdictState::Unknown}};
+        const Problems problems
+            = healthWithContext({.acceptances = stored}, pair.snapshot).problems;
+        const Problem *setting = firstOf(problems, isOpenSettingProblem);
+        QVERIFY(setting && setting->acceptance);
+        QVERIFY(acceptedSettingsOf(stored, {}).isEmpty());
+    }
+
+    void anOptionalDeviceIsAdviceOnlyIfItWouldBeLost()
+    {
+        ProbedPair pair;
+        configureGuest(pair, "lxc.mount.entry: /dev/fb0 dev/fb0 none bind,optional,create=file");
+        pair.probe("guest-needs", pve2);
+        QCOMPARE(pair.problems("failover.optional"), QString());
+        pair.box.write(u"/dev/fb0"_s, {});
+        pair.probe("guest-needs", pve2);
+        QCOMPARE(pair.problems("failover.optional"), u"failover.optionalDevice:101"_s);
+        QCOMPARE(pair.health().nextFailure.state, VerdictState::Ok);
+    }
+
+    void theFirstReleasesScriptBlocksForNoOptionalDevice()
+    {
+        ProbedPair pair;
+        pair.snapshot = ZfsPair::withOutput(
+            pair.snapshot, pve1, "guest-needs",
+            "101 lxc.mount.entry missing /dev/fb0\n101 usb0 missing 1234:5678\n");
+        QCOMPARE(pair.health().nextFailure.state, VerdictState::Unknown);
+        QCOMPARE(pair.problems("failover.unknown"), u"failover.unknown:101/lxc.mount.entry"_s);
     }
 
     void unreadableFilesAreNotReady()
