@@ -3,6 +3,7 @@
 #include "core/incidents/fenceloop.h"
 
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/clusterproblems.h"
 #include "core/model/health/nodeproblems.h"
 
@@ -29,7 +30,7 @@ bool haveRejoined(const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(nodesOf(snapshot), [&snapshot](const NodeName &name) {
         const QuorumState *quorum = freshFact(snapshot, name, &Machine::quorum);
-        return quorum && quorum->memberCount > 1;
+        return quorum && pairMemberCountOf(machineOf(snapshot, name), snapshot) > 1;
     });
 }
 } // namespace

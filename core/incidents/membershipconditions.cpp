@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/prediction/clusterkind.h"
 
@@ -21,10 +22,20 @@ constexpr auto membershipSettleTime = 3s; // the two nodes are polled at differe
 constexpr auto quorumSettleTime = 5s; // the quorum server needs a moment to pick a side
 constexpr auto fenceRaceDuration = 30s;
 
-bool reportsBeingAlone(const Machine &node)
+bool reportsBeingAlone(const Machine &node, const ClusterSnapshot &snapshot)
 {
     const QuorumState *quorum = freshFact(node, node.quorum);
-    return quorum && quorum->memberCount == 1;
+    return quorum && pairMemberCountOf(node, snapshot) == 1;
+}
+
+Departure departureLoggedBy(const Machine &peer, const NodeName &node)
+{
+    const CorosyncDepartures *log = freshFact(peer, peer.corosyncDepartures);
+    const Members *members = freshFact(peer, peer.members);
+    const Member *member = members ? firstWith(*members, &Member::name, node) : nullptr;
+    if (!log || !member || !log->sentLeaveMessage.contains(quint32(member->id)))
+        return Departure::Unknown;
+    return log->sentLeaveMessage.value(quint32(member->id)) ? Departure::Clean : Departure::Unclean;
 }
 
 CauseEvidence missingMemberEvidence(const Machine &observer, const Machine &missing)
@@ -66,11 +77,13 @@ public:
     {
         if (!hasLeftCluster(m_node, m_snapshot) && !m_awaitsFence)
             return {};
-        IncidentCondition lost{
-            .subject = m_node.name.text(), .cause = cause(), .departure = departure()};
+        IncidentCondition lost{.subject = m_node.name.text(),
+                               .cause = cause(),
+                               .departure = departure(),
+                               .isNodeDown = !isMachineReachable(m_node)};
         if (isOutsideCluster(m_node))
             lost.severity = VerdictState::Warning;
-        else if (isMachineReachable(m_node) && !reportsBeingAlone(m_node)
+        else if (isMachineReachable(m_node) && !reportsBeingAlone(m_node, m_snapshot)
                  && m_fenceReason.isEmpty())
             lost.delay = membershipSettleTime;
         lost.leavesGuestsDown = m_leftCleanly && isAnyResourceStillDown(m_view);
@@ -89,6 +102,9 @@ private:
     {
         if (m_awaitsFence)
             return Departure::Unclean;
+        if (const Departure logged = departureLoggedBy(m_peer, m_node.name);
+            logged != Departure::Unknown)
+            return logged;
         if (m_leftCleanly || isOutsideCluster(m_node) || !m_context.sawAllNodesJoined()
             || m_context.leftCleanly.contains(m_node.name.text()))
             return Departure::Clean;
@@ -135,9 +151,9 @@ private:
 
     LikelyCause cause() const
     {
-        const QList<Argument> names{m_node.name.text(), m_peer.name.text()};
+        const QList<Argument> names{m_node.name.text(), otherNodesText(m_node.name, m_snapshot)};
         QList<CauseEvidence> evidence = bmcEvidence();
-        if (m_isDenied)
+        if (m_isDenied && !m_peer.name.isEmpty())
             evidence << missingMemberEvidence(m_peer, m_node);
         if (!m_fenceReason.isEmpty())
             return {m_fenceReason, evidence, CauseDetail::Stated};
@@ -148,7 +164,7 @@ private:
         // history was cleared.
         if (m_leftCleanly)
             return {stoppedServicesCause(m_node.name.text()), evidence, CauseDetail::Generic};
-        if (reportsBeingAlone(m_node) || m_context.wereSeparated)
+        if (reportsBeingAlone(m_node, m_snapshot) || m_context.wereSeparated)
             return {Message::tr("%1 and %2 lost contact while both were running", names), evidence,
                     CauseDetail::UnlessRebooted};
         // Fencing powers a node off too.

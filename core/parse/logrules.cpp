@@ -70,6 +70,7 @@ constexpr LogRule logRules[] = {
     {"corosync", "Failed to receive the leave message", Logged::PeerFailed},
     {"corosync", "] Members[1]:", Logged::Alone},
     {"corosync", "] Members[2]:", Logged::Together},
+    {"corosync", "] Members[3]:", Logged::Together},
     {"corosync", "the non-primary component", Logged::QuorumLost},
     {"corosync", "the primary component", Logged::QuorumRegained},
 

@@ -101,11 +101,14 @@ void addNodeFacts(const ClusterSamples &samples, const Machine &machine,
             samples.set(quorumServerVote, node, *counted);
     }
     if (const CorosyncLinks *links = freshFact(machine, machine.corosyncLinks)) {
+        QMap<int, bool> reachesAllPeers;
         for (const CorosyncPeer &peer : links->peers) {
             for (const CorosyncLink &link : peer.links)
-                samples.set(corosyncLinkUp, node + Labels{{"link", QString::number(link.number)}},
-                            link.connected);
+                reachesAllPeers.insert(link.number,
+                                       link.connected && reachesAllPeers.value(link.number, true));
         }
+        for (const auto &[number, isUp] : reachesAllPeers.asKeyValueRange())
+            samples.set(corosyncLinkUp, node + Labels{{"link", QString::number(number)}}, isUp);
     }
 }
 

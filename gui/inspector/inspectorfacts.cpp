@@ -3,6 +3,7 @@
 #include "gui/inspector/inspectorfacts.h"
 
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/prediction/clusterkind.h"
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
@@ -55,7 +56,8 @@ void addContact(InspectorFacts &facts, const Core::Machine &machine, const Clust
             InspectorText::tr("%1 ms offset").arg(path.clockOffset->count()));
 }
 
-void addQuorum(InspectorFacts &facts, const Core::QuorumState &quorum, const QString &configuration)
+void addQuorum(InspectorFacts &facts, const Core::QuorumState &quorum,
+               std::optional<int> serverVotes, const QString &configuration)
 {
     add(facts, InspectorText::tr("Quorum"),
         quorum.quorate ? InspectorText::tr("quorate") : InspectorText::tr("no quorum"));
@@ -65,9 +67,8 @@ void addQuorum(InspectorFacts &facts, const Core::QuorumState &quorum, const QSt
             .arg(quorum.expectedVotes)
             .arg(quorum.quorum));
     add(facts, InspectorText::tr("Quorum server"),
-        quorum.quorumDeviceVotes
-            ? InspectorText::tr("%n vote(s)", nullptr, *quorum.quorumDeviceVotes)
-            : InspectorText::tr("no vote"));
+        serverVotes ? InspectorText::tr("%n vote(s)", nullptr, *serverVotes)
+                    : InspectorText::tr("no vote"));
     if (quorum.configVersion > 0)
         add(facts, configuration, QStringLiteral("v%1").arg(quorum.configVersion));
 }
@@ -92,7 +93,8 @@ InspectorFacts inspectMachine(const Core::Machine &machine, const ClusterView &v
     InspectorFacts facts{card.title, card.word, card.tone, {}, {}, {}, {}};
     addContact(facts, machine, source);
     if (machine.quorum.value)
-        addQuorum(facts, *machine.quorum.value, Core::kindOf(*view.snapshot).words().configuration);
+        addQuorum(facts, *machine.quorum.value, Core::quorumServerVotesOf(machine, *view.snapshot),
+                  Core::kindOf(*view.snapshot).words().configuration);
     if (machine.uptime.value)
         add(facts, InspectorText::tr("Uptime"),
             Core::durationText(std::chrono::milliseconds(machine.uptime.value->up)));

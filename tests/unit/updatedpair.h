@@ -6,6 +6,7 @@
 #include "core/stack/corosync/updatescripts.h"
 #include "tests/fakecluster/shellenvironment.h"
 #include "tests/unit/pvepair.h"
+#include "tests/unit/pvetrio.h"
 
 // A Proxmox VE pair that reacts to the commands of a rolling update. VM 100 is at home on pve1, and
 // VM 101 on pve2. Both nodes have a new kernel pending.
@@ -28,6 +29,7 @@ public:
     };
 
     PvePair pair;
+    std::optional<QuorumNode> quorumNode;
     QMap<Core::NodeName, Node> nodes{{pve1, {}}, {pve2, {}}};
     QStringList changes; // for example "pve1 upgrade"
     Core::PveTasks tasks; // the tasks of pve2
@@ -96,7 +98,7 @@ private:
             cluster.machines[pve2].pveTasks.value = tasks;
         if (!needs.isEmpty())
             cluster.machines[pve1].guestNeeds.value = needs;
-        return cluster;
+        return quorumNode ? quorumNode->joinedTo(cluster) : cluster;
     }
 
     static QByteArray surveyOf(const Node &node)

@@ -4,6 +4,7 @@
 
 #include "core/base/nodescript.h"
 #include "core/model/facts/links.h"
+#include "core/model/facts/quorumnode.h"
 
 namespace Core
 {
@@ -67,8 +68,10 @@ QStringList otherLinkAddresses(const Machine &machine)
 {
     QStringList addresses;
     const CorosyncLinks links = machine.corosyncLinks.value.value_or(CorosyncLinks());
-    for (const CorosyncLink &link : links.peers.value(0).links.mid(1))
-        addresses << link.to;
+    for (const CorosyncPeer &peer : links.peers) {
+        for (const CorosyncLink &link : peer.links.mid(1))
+            addresses << link.to;
+    }
     return addresses;
 }
 
@@ -99,6 +102,10 @@ Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &s
         return refused(
             Message::tr("The cluster network interface of %1 is unknown", {node.text()}));
     cut.over << clusterAddresses(peer).constFirst();
+    if (const ConfiguredNode *third = quorumNodeOf(snapshot)) {
+        cut.over << third->address;
+        return cut;
+    }
     if (snapshot.configuration && snapshot.configuration->quorumServer) {
         cut.over << snapshot.configuration->quorumServer->host;
         return cut;

@@ -9,6 +9,7 @@
 #include "core/action/steps/steps.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/prediction/drill.h"
 
 namespace Core
@@ -122,6 +123,13 @@ ActionPlan planQuorumLoss(const QuorumCut &method, const Verb &verb,
     ActionPlan plan = planFor(verb, snapshot, Message::tr("Test the loss of the quorum server"));
     plan.needs = UserRole::Administrator;
     plan.touches = nodesOf(snapshot);
+    if (const ConfiguredNode *third = quorumNodeOf(snapshot)) {
+        block(plan, "drill.quorumNode",
+              Message::tr("The quorum server %1 is a cluster member, which this test cannot "
+                          "disconnect. To test its loss, reboot it while both nodes are online",
+                          {third->name.text()}));
+        return plan;
+    }
     if (const Expected<void> votes = quorumServerVoteCondition(true)(snapshot); !votes)
         block(plan, "drill.vote", votes.error().what);
     checkReadyForDrill(plan, verb, snapshot);

@@ -5,6 +5,7 @@
 #include "core/incidents/incidentguests.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/loadedconfig.h"
@@ -101,9 +102,13 @@ LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now)
         context.diskVoteTimeout = configuration->quorumDisk.value_or(QuorumDisk()).voteTimeout;
         context.hasQuorumServer = configuration->quorumDisk || configuration->quorumServer;
     }
+    if (const ConfiguredNode *third = quorumNodeOf(snapshot)) {
+        context.quorumNode = *third;
+        context.hasQuorumServer = true;
+    }
     for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
-        context.nodesTogether |= node.reported.memberCount > 1;
-        context.quorumServerVotes |= node.reported.quorumDeviceVotes.value_or(0) > 0;
+        context.nodesTogether |= pairMemberCountOf(node.machine, snapshot) > 1;
+        context.quorumServerVotes |= quorumServerVotesOf(node.machine, snapshot).value_or(0) > 0;
     }
     addGuestsToContext(context, snapshot);
     addReplicationToContext(context, snapshot);

@@ -3,6 +3,7 @@
 #include "core/incidents/logs/normalizedlog.h"
 
 #include "core/incidents/logs/nodestops.h"
+#include "core/incidents/logs/quorumnodelog.h"
 #include "core/incidents/logs/shutdowns.h"
 #include "core/parse/logrules.h"
 #include "core/parse/statedfaults.h"
@@ -283,11 +284,15 @@ void normalizeLog(LogEvents &events, const LogContext &context)
     dropDuplicateReports(events);
     dropOtherResources(events, context);
     dropThirdDrbdPeers(events, context);
+    if (context.quorumNode)
+        reduceMembershipToPair(events, *context.quorumNode);
     resolveNames(events, context);
     dropFailedStarts(events);
     markFencesByDrbd(events);
     markCrashes(events);
     markRepeatedMembers(events);
     describeQdeviceVotes(events);
+    if (context.quorumNode)
+        addQuorumNodeVotes(events, *context.quorumNode);
 }
 } // namespace Core

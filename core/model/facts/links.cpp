@@ -3,6 +3,7 @@
 #include "core/model/facts/links.h"
 
 #include "core/model/facts/membership.h"
+#include "core/model/facts/quorumnode.h"
 
 #include <QHash>
 
@@ -124,7 +125,8 @@ Link quorumServerLink(const Machine &node, const NodeName &server, const Cluster
     if (session)
         end.address = node.iscsiSessions.value->first().portal;
     end.up = countsQuorumDisk(node, snapshot);
-    const bool disk = !snapshot.configuration || !snapshot.configuration->quorumServer;
+    const bool disk = !snapshot.configuration
+        || (!snapshot.configuration->quorumServer && !quorumNodeOf(snapshot));
     Link link{disk ? LinkKind::Iscsi : LinkKind::ThirdVote, node.name, server, {}, {}};
     link.ends.insert(node.name, observedLinkEnd(std::move(end), node.quorum));
     return link;
@@ -148,8 +150,7 @@ QList<Link> linksOf(const ClusterSnapshot &snapshot)
     links << replicationLinks(snapshot);
     for (const Machine &machine : snapshot.machines)
         links << ipmiLinks(machine);
-    const ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
-    const bool hasVote = config.quorumDisk || config.quorumServer;
+    const bool hasVote = expectsQuorumServer(snapshot);
     for (const Machine &server : snapshot.machines) {
         if (server.kind != MachineKind::QuorumServer)
             continue;

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/quorumnode.h"
 
 #include <algorithm>
 
@@ -24,7 +25,7 @@ std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot 
 {
     if (!node.quorum.value)
         return std::nullopt;
-    const std::optional<int> ownDiskVotes = node.quorum.value->quorumDeviceVotes;
+    const std::optional<int> ownDiskVotes = quorumServerVotesOf(node, snapshot);
     if (!ownDiskVotes || *ownDiskVotes > 0 || node.corosync.value) // a QDevice has no master
         return ownDiskVotes.value_or(0) > 0;
     const bool another = std::ranges::any_of(
@@ -130,8 +131,8 @@ bool haveAllNodesJoined(const ClusterSnapshot &snapshot)
 {
     const qsizetype nodes = nodesOf(snapshot).size();
     return std::ranges::any_of(
-        reportsOfFact(snapshot, &Machine::quorum), [nodes](const NodeFact<QuorumState> &node) {
-            return node.reported.quorate && node.reported.memberCount >= nodes;
+        reportsOfFact(snapshot, &Machine::quorum), [&](const NodeFact<QuorumState> &node) {
+            return node.reported.quorate && pairMemberCountOf(node.machine, snapshot) >= nodes;
         });
 }
 
@@ -145,7 +146,7 @@ qsizetype reachableNodeCount(const ClusterSnapshot &snapshot)
 bool expectsQuorumServer(const ClusterSnapshot &snapshot)
 {
     const std::optional<ClusterConfig> &config = snapshot.configuration;
-    return config && (config->quorumDisk || config->quorumServer);
+    return config && (config->quorumDisk || config->quorumServer || quorumNodeOf(snapshot));
 }
 
 bool areNodesSeparated(const ClusterSnapshot &snapshot)

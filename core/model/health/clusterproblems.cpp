@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/forcedquorum.h"
 #include "core/model/health/missedactivation.h"
 #include "core/model/prediction/clusterkind.h"
@@ -19,22 +20,20 @@ namespace Core
 namespace
 {
 Message lostQuorumNextStep(const ClusterSnapshot &snapshot, const QDateTime &now,
-                           const NodeName &node, const NodeName &peer)
+                           const NodeName &node)
 {
+    const QString peer = otherNodesText(node, snapshot);
     if (isHalfJoined(node, snapshot))
         return halfJoinedAdvice(node, snapshot);
     const auto reset = kindOf(snapshot).resetsAt(node, snapshot);
     if (reset && now < *reset)
         return Message::tr(
             "The node will self-fence at about %1 unless it reconnects to %2 or the quorum server",
-            {*reset, peer.text()});
-    const auto &config = snapshot.configuration;
-    if (config && !config->quorumDisk && !config->quorumServer)
-        return Message::tr("The node will resume operation when it reconnects to %1",
-                           {peer.text()});
+            {*reset, peer});
+    if (snapshot.configuration && !expectsQuorumServer(snapshot))
+        return Message::tr("The node will resume operation when it reconnects to %1", {peer});
     return Message::tr(
-        "The node will resume operation when it reconnects to %1 or the quorum server",
-        {peer.text()});
+        "The node will resume operation when it reconnects to %1 or the quorum server", {peer});
 }
 
 bool hasLostContact(const Machine &machine)
@@ -140,7 +139,7 @@ Problems lostQuorumProblems(const ClusterSnapshot &snapshot, const QDateTime &no
             .nextStep = peerOff
                 ? Message::tr("%1 is powered off. Power it on, or force quorum on %2",
                               {peer.text(), name.text()})
-                : lostQuorumNextStep(snapshot, now, name, peer),
+                : lostQuorumNextStep(snapshot, now, name),
             .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
             .node = name};
     }

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/quorumnode.h"
 
 namespace Core
 {
@@ -39,7 +40,7 @@ std::optional<Problem> forcedQuorumProblem(const ClusterSnapshot &snapshot)
     const Machine *node = firstOf(snapshot.machines, isQuorumForced);
     if (!node)
         return std::nullopt;
-    const QList<Argument> names{node->name.text(), peerOf(snapshot, node->name).text()};
+    const QList<Argument> names{node->name.text(), otherNodesText(node->name, snapshot)};
     return Problem{
         .kind = ProblemKind::QuorumForced,
         .subject = node->name.text(),

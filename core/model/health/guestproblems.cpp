@@ -5,6 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/health/secondinstance.h"
@@ -25,6 +26,9 @@ QString guestLabel(const GuestView &guest)
 // Why the guest does not run, or what the HA manager is doing about it.
 Message guestServiceReason(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
+    if (isQuorumNode(guest.home, snapshot))
+        return Message::tr("it is on the quorum server %1, whose guests are not monitored",
+                           {guest.home.text()});
     if (!guest.service && !guest.downWithNode.isEmpty())
         return Message::tr("it was running on %1, which is powered off",
                            {guest.downWithNode.text()});

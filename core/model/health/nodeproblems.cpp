@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
@@ -39,9 +40,7 @@ public:
     NodeAssessment(const NodeName &name, const ClusterSnapshot &snapshot,
                    const QList<GuestView> &guests, QDateTime now)
         : m_snapshot(snapshot), m_guests(guests), m_now(std::move(now)),
-          m_node(machineOf(snapshot, name)),
-          m_peer(machineOf(snapshot, peerOf(snapshot, name))), m_names{m_peer.name.text(),
-                                                                       name.text()}
+          m_node(machineOf(snapshot, name)), m_peer(machineOf(snapshot, peerOf(snapshot, name)))
     {
     }
 
@@ -74,7 +73,7 @@ private:
     const QDateTime m_now;
     const Machine &m_node;
     const Machine &m_peer;
-    const QList<Argument> m_names; // the peer, then the node
+    const QList<Argument> m_names{otherNodesText(m_node.name, m_snapshot), m_node.name.text()};
 };
 
 std::chrono::milliseconds NodeAssessment::totemTokenTimeout() const
@@ -346,7 +345,7 @@ Problem NodeAssessment::nodeLostProblem() const
     Problem problem = makeProblem(ProblemKind::NodeLost,
                                   Message::tr("%1 is not in the cluster", {m_node.name.text()}));
     problem.verdict = VerdictKind::Failover;
-    problem.consequence = Message::tr("if %1 also fails, all services stop", {m_peer.name.text()});
+    problem.consequence = Message::tr("if %1 also fails, all services stop", m_names.first(1));
     problem.nextStep = troubleshootingHint();
     return problem;
 }
@@ -359,8 +358,7 @@ Problem NodeAssessment::unreachableProblem() const
     problem.consequence = m_node.contact.error
         ? m_node.contact.error->what
         : Message::tr("its guests and its copy of the data cannot be checked");
-    problem.nextStep
-        = Message::tr("Check the network and the SSH service of %1", {m_node.name.text()});
+    problem.nextStep = Message::tr("Check the network and the SSH service of %1", m_names.last(1));
     return problem;
 }
 

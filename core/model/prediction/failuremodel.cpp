@@ -4,6 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/replicationcut.h"
 #include "core/model/prediction/timeline.h"
@@ -40,7 +41,7 @@ QList<Failure> FailureModel::single() const
     for (const NodeName &name : nodesOf(m_snapshot)) {
         const Machine &node = machineOf(m_snapshot, name);
         const QuorumState *quorum = freshFact(node, node.quorum);
-        disk = disk || (quorum && quorum->quorumDeviceVotes.value_or(0) > 0);
+        disk = disk || (quorum && quorumServerVotesOf(node, m_snapshot).value_or(0) > 0);
         if (isLost(node, m_snapshot))
             continue;
         all << Failure{FailureKind::Hang, name} << Failure{FailureKind::PowerLoss, name}
@@ -91,7 +92,9 @@ Prediction FailureModel::predict(const QList<Failure> &failures) const
     for (const GuestView &guest : two ? m_guests : QList<GuestView>())
         prediction.guests << GuestFate{
             guest.id, longGuestName(guest.id, guest.name), Fate::GoesOn, {}, {}, guest.evidence};
-    if (!two)
+    if (const Message advice = quorumNodeAdvice(m_snapshot); !advice.isEmpty())
+        prediction.timeline << timelineEntry(VerdictState::Unknown, "", advice.source);
+    else if (!two)
         prediction.timeline << timelineEntry(
             VerdictState::Unknown, "",
             QT_TRANSLATE_NOOP("Core", "predictions require a two-node cluster"));
@@ -211,6 +214,12 @@ void FailureModel::predictWithoutDisk(Prediction &prediction, bool apart) const
                     QT_TRANSLATE_NOOP("Core", "running, but unreachable without a network"));
         });
     }
+    if (!quorate.isEmpty() && isQuorumNodeHaMaster(m_snapshot))
+        prediction.timeline << timelineEntry(
+            VerdictState::Ok, "rule 19",
+            QT_TRANSLATE_NOOP("Core",
+                              "the quorum server is the HA master, so HA pauses for about 2 "
+                              "minutes until a node replaces it"));
     if (apart && quorate.size() > 1)
         predictMutualFencing(prediction);
 }

@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerprobe.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/model/prediction/replicationcut.h"
@@ -27,7 +28,7 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
     const NodeName peer = peerOf(snapshot, node.name);
     const auto reportWeakness = [&](const char *headline, const char *reason,
                                     const EvidenceRef &evidence) {
-        const QList<Argument> names{node.name.text(), peer.text(),
+        const QList<Argument> names{node.name.text(), otherNodesText(node.name, snapshot),
                                     kindOf(snapshot).words().haManager};
         found << Verdict{
             VerdictState::Warning, message(headline, names), message(reason, names), {evidence}};

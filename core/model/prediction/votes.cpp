@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/prediction/loadedconfig.h"
 
 #include <algorithm>
@@ -51,9 +52,10 @@ int votesOf(const NodeName &node, const Machine &observer, const ClusterSnapshot
 
 NodeName unreachableQuorumServer(const ClusterSnapshot &snapshot)
 {
-    const bool usesQDevice = snapshot.configuration && snapshot.configuration->quorumServer;
+    const bool isLoginOptional = (snapshot.configuration && snapshot.configuration->quorumServer)
+        || quorumNodeOf(snapshot);
     for (const Machine &machine : snapshot.machines) {
-        if (usesQDevice && machine.contact.state == ContactState::Lost
+        if (isLoginOptional && machine.contact.state == ContactState::Lost
             && machine.providers.isEmpty())
             continue;
         const bool silent = machine.contact.state == ContactState::Silent
@@ -73,7 +75,7 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const LostVotes &go
     const QuorumState &quorum = *machine.quorum.value;
     int left = quorum.totalVotes;
     if (gone.quorumDisk)
-        left -= quorum.quorumDeviceVotes.value_or(0);
+        left -= quorumServerVotesOf(machine, snapshot).value_or(0);
     if (gone.node.isEmpty())
         return VotesLeft{left, quorum.quorum};
     const Member *member = machine.members.known()

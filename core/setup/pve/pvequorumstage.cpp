@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve/pvequorumstage.h"
 
+#include "core/parse/corosyncconf.h"
 #include "core/setup/pve/pvefacts.h"
 #include "core/setup/quorumstage.h"
 
@@ -26,6 +27,11 @@ QString findQuorumServerGuest(const SetupState &state)
 
 StageReport checkPveQuorum(const SetupState &state)
 {
+    const Expected<ClusterConfig> config
+        = parseCorosyncConf(state.of(state.spec.nodes[0].name).corosyncConf);
+    if (config && config->nodes.size() == 3 && !config->quorumServer)
+        return {.state = StageState::Skipped,
+                .summary = Message::tr("A third node provides the vote")};
     StageReport report = quorumStage().check(state);
     if (const QString guest = findQuorumServerGuest(state); !guest.isEmpty())
         report.block("setup.quorum.inside",

@@ -6,6 +6,7 @@
 #include "core/action/node/overrideplan.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/forcedquorum.h"
 #include "core/model/prediction/clusterkind.h"
 
@@ -77,7 +78,7 @@ Step startQdeviceStep(const NodeName &node)
 void reportQuorumLoss(NodeDraft &draft, bool hasQdevice)
 {
     const ClusterKind &kind = kindOf(draft.snapshot);
-    const QList<Argument> args{draft.node().text(), peerOf(draft.snapshot, draft.node()).text()};
+    const QList<Argument> args{draft.node().text(), otherNodesText(draft.node(), draft.snapshot)};
     draft.find(Severity::Error, "votes.lost",
                hasQdevice
                    ? Message::tr("%1 will lose quorum until the quorum server votes for it or %2 "
@@ -114,12 +115,18 @@ ActionPlan planForceQuorum(const Verb &verb, const ClusterSnapshot &snapshot)
     ActionPlan plan = planLowerVotes(verb, snapshot);
     if (plan.blocked())
         return plan;
-    const QList<Argument> names{verb.node.text(), peerOf(snapshot, verb.node).text()};
+    const QList<Argument> names{verb.node.text(), otherNodesText(verb.node, snapshot)};
     note(plan, "votes.temporary",
          Message::tr("Quorum stays forced until %2 rejoins, you restore the votes, or corosync is "
                      "reloaded or restarted on %1",
                      names),
          forcedQuorumRule);
+    if (quorumNodeOf(snapshot))
+        warn(plan, "votes.quorumNode",
+             Message::tr("If %2 starts and reaches only the quorum server, it will have quorum too "
+                         "and run the same guests as %1",
+                         names),
+             forcedQuorumRule);
     if (!snapshot.configuration || !snapshot.configuration->quorumServer)
         return plan;
     warn(plan, "votes.qdevice",

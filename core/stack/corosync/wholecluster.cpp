@@ -11,6 +11,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/replication.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/stack/corosync/corosyncstart.h"
@@ -110,6 +111,12 @@ void planOrderedStop(WholeClusterDraft &draft, const WholeClusterSteps &steps)
         checkReplicasBeforeNodeLoss(draft.plan, draft.nodes.constFirst(), draft.snapshot,
                                     Severity::Blocker);
     expectGuestsStopped(draft);
+    if (const ConfiguredNode *third = quorumNodeOf(draft.snapshot))
+        draft.note(
+            "quorum.node",
+            Message::tr(
+                "The quorum server %1 is not shut down. It has no quorum until a node returns",
+                {third->name.text()}));
     if (std::ranges::any_of(draft.nodes, [&draft](const NodeName &node) {
             return isQuorateMemberNode(node, draft.snapshot);
         }))

@@ -4,6 +4,8 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
+#include "core/model/facts/quorumnode.h"
 
 #include <algorithm>
 
@@ -86,7 +88,10 @@ Message haDaemonFaultOf(const NodeName &node, const ClusterSnapshot &snapshot)
         return fault;
     if (!status->stoppedUnits.isEmpty())
         return unitStoppedText(status->stoppedUnits.first(), node);
-    if (!currentHaStatus(snapshot))
+    // A node replaces a lost master only once its lock has expired.
+    const bool awaitsMaster
+        = isQuorumNodeHaMaster(snapshot) && !isListedAsMember(status->coordinator, snapshot);
+    if (!currentHaStatus(snapshot) && !awaitsMaster)
         return Message::tr("no pve-ha-crm instance is the HA master");
     return {};
 }

@@ -7,6 +7,7 @@
 #include "core/action/guest/guestverbs.h"
 #include "core/action/run/nestedplan.h"
 #include "core/model/facts/lostnode.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
@@ -23,6 +24,7 @@
 #include "core/stack/pve/pvesteps.h"
 #include "core/stack/pve/pveupdate.h"
 #include "core/stack/pve/pvewholecluster.h"
+#include "core/stack/pve/quorumnodeplans.h"
 #include "core/stack/pve/replicateplan.h"
 #include "core/stack/pve/takeoverplan.h"
 
@@ -57,6 +59,27 @@ ActionPlan withReturningNodeWarning(const Verb &verb, const ClusterSnapshot &sna
             || plan.changes.nodes.value(node) == NodeChange::Joins)
             warnOfResumedReplication(plan, node, snapshot);
     }
+    return plan;
+}
+
+template <PlanOfVerb planner>
+ActionPlan forPairOnly(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = planner(verb, snapshot);
+    blockWithThreeNodes(plan, snapshot);
+    return plan;
+}
+
+// A move goes to the peer unless the request names a target, and only a pair has a peer.
+template <PlanOfVerb planner>
+ActionPlan withKnownTarget(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const Message advice = quorumNodeAdvice(snapshot);
+    if (!verb.target.isEmpty() || advice.isEmpty())
+        return planner(verb, snapshot);
+    ActionPlan plan = planFor(verb, snapshot, Message::tr("Move guests to another node"));
+    block(plan, "cluster.pair",
+          Message::tr("This action requires a target node, because %1", {MessageList{advice}}));
     return plan;
 }
 
@@ -126,20 +149,21 @@ PlanOfVerb pvePlannerFor(VerbKind kind)
         {planForceQuorum, {LowerVotes}},
         {planRestoreVotes, {RestoreVotes}},
         {planHaMembership, {ManageGuest, ReleaseGuest}},
-        {planProtect, {ProtectGuest}},
-        {planUnprotect, {UnprotectGuest}},
-        {planPveNodeDrill, {DrillPowerLoss, DrillNetworkLoss}},
-        {planQuorumDrill, {DrillQuorumLoss}},
+        {forPairOnly<planProtect>, {ProtectGuest}},
+        {forPairOnly<planUnprotect>, {UnprotectGuest}},
+        {forPairOnly<planPveNodeDrill>, {DrillPowerLoss, DrillNetworkLoss}},
+        {forPairOnly<planQuorumDrill>, {DrillQuorumLoss}},
         {planHaArming, {DisarmHa, ArmHa}},
-        {withLockHandling<planPveMove>, {Migrate}},
-        {planPveEmptyNode, {EmptyNode}},
-        {planTakeOver, {TakeOverGuest}},
+        {withKnownTarget<withLockHandling<planPveMove>>, {Migrate}},
+        {withKnownTarget<planPveEmptyNode>, {EmptyNode}},
+        {forPairOnly<planTakeOver>, {TakeOverGuest}},
         {withLockHandling<planPlainGuest>, {ShutdownGuest}},
         {planPlainGuest, guestVerbKinds()},
         {planReplicate, {Replicate}},
-        {planPveUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
-        {withReturningNodeWarning<planPveWholeCluster>, {StopBoth, ColdStart}},
-        {withLockHandling<planHaGuestVerb>, {Relocate, DisableService}},
+        {forPairOnly<planPveUpdate>, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
+        {forPairOnly<withReturningNodeWarning<planPveWholeCluster>>, {StopBoth, ColdStart}},
+        {withKnownTarget<withLockHandling<planHaGuestVerb>>, {Relocate}},
+        {withLockHandling<planHaGuestVerb>, {DisableService}},
         {planHaGuestVerb, haGuestVerbKinds()},
     };
     if (isCorosyncNodeVerb(kind))

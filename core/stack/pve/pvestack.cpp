@@ -3,6 +3,7 @@
 #include "core/stack/pve/pvestack.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/quorumnode.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
@@ -16,6 +17,7 @@
 #include "core/stack/pve/pveeffects.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/pveprobes.h"
+#include "core/stack/pve/quorumnoderules.h"
 #include "core/stack/pve/unfinishedstop.h"
 
 namespace Core
@@ -44,7 +46,7 @@ PveModeChanges modeChangesIn(const ClusterSnapshot &snapshot)
     PveModeChanges turns;
     for (const NodeName &name : nodesOf(snapshot)) {
         const auto &modeLog = snapshot.machines.constFind(name)->pveModes.value;
-        if (!modeLog)
+        if (!modeLog || isQuorumNodeHaMaster(snapshot))
             return {};
         turns.list << modeLog->list;
     }
@@ -148,7 +150,8 @@ public:
     }
     Problems problems(const ClusterSnapshot &snapshot) const override
     {
-        return unfinishedStopProblems(snapshot) + backupProblems(snapshot);
+        return unfinishedStopProblems(snapshot) + quorumNodeProblems(snapshot)
+            + backupProblems(snapshot);
     }
     Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override
     {
@@ -335,6 +338,10 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
             Fate::Unknown,
             QT_TRANSLATE_NOOP("Core", "cannot predict whether %1 will recover a guest in state %2"),
             {words().haManager, word(*guest.service)});
+    if (mayUseQuorumNode(guest.service->name, *status, snapshot))
+        return result(
+            Fate::Unknown,
+            QT_TRANSLATE_NOOP("Core", "no strict HA rule keeps it off the quorum server"));
     if (const PveHaRule *rule = findBanningRule(guest.service->name, to, *status))
         return result(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),
                       {to.text(), rule->name});

@@ -23,6 +23,7 @@ struct FactSummaryVisitor {
     FactSummary operator()(const ProvidersFact &) const { return {}; }
     FactSummary operator()(const PartConnections &) const { return {}; }
     FactSummary operator()(const AcceptedRisksFact &) const { return {}; }
+    FactSummary operator()(const AcceptedSettingsFact &) const { return {}; }
     FactSummary operator()(const BmcFact &) const { return {}; }
     template <typename T> FactSummary operator()(const Observed<T> &fact) const
     {
