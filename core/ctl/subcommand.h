@@ -67,6 +67,9 @@ inline constexpr Option offlineOption{
 inline constexpr Option hostKeyOption{
     "--host-key", "FINGERPRINT",
     QT_TRANSLATE_NOOP("Core", "Accept an unknown host key (SHA256:...)."), OptionKind::Repeatable};
+inline constexpr Option pduPasswordOption{
+    "--pdu-password-file", "FILE",
+    QT_TRANSLATE_NOOP("Core", "Read the PDU password, or one line per node.")};
 inline constexpr Option validateOption{
     "--validate", "", QT_TRANSLATE_NOOP("Core", "Only check the file, and fail on a warning.")};
 inline constexpr std::array globalOptions{bmcPasswordOption, languageOption, helpOption};

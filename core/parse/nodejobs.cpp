@@ -19,10 +19,12 @@ Job jobOfUpdateRecord(const QByteArray &text)
         return job;
     job.state = JobState::Unfinished;
     job.node = record->node;
-    job.leavesNodeUnfit = record->phase == UpdatePhase::Upgrading;
+    job.leavesNodeUnfit = record->phase == UpdatePhase::Upgrading && !record->isUntouched;
     job.phase = job.leavesNodeUnfit ? Message::tr("Upgrade the packages of %1", {job.node.text()})
                                     : Message::tr("Return %1 to service", {job.node.text()});
-    job.progress = 2 * int(record->node != record->first) + int(record->phase);
+    if (record->isUntouched)
+        job.phase = Message::tr("Prepare %1 for its update", {job.node.text()});
+    job.progress = record->progress();
     return job;
 }
 
@@ -77,6 +79,8 @@ Expected<NodeJobs> parseNodeJobs(QByteArrayView output)
             jobs.action = parseJob(value);
         else if (line.startsWith("record ") && tab > 0)
             jobs.records << jobOfRecordFile(QString::fromUtf8(value.left(tab)), value.mid(tab + 1));
+        else if (line.startsWith("denied "))
+            jobs.deniedFolders << QString::fromUtf8(value);
         else if (line == "power-failure")
             jobs.records << powerFailureJob(JobState::Running);
         else if (line == "power-return")

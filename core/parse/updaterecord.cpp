@@ -20,9 +20,15 @@ QString updatePhaseKeyword(UpdatePhase phase)
 }
 } // namespace
 
+int UpdateRecord::progress() const
+{
+    constexpr int writesPerNode = 3;
+    return (node == first ? 0 : writesPerNode) + (isUntouched ? 0 : 1 + int(phase));
+}
+
 bool UpdateRecord::isAheadOf(const UpdateRecord &other) const
 {
-    return std::pair(node != first, phase) > std::pair(other.node != other.first, other.phase);
+    return progress() > other.progress();
 }
 
 QByteArray updateRecordText(const UpdateRecord &record)
@@ -41,6 +47,7 @@ QByteArray updateRecordText(const UpdateRecord &record)
                                      {u"first"_s, record.first.text()},
                                      {u"node"_s, record.node.text()},
                                      {u"phase"_s, updatePhaseKeyword(record.phase)},
+                                     {u"untouched"_s, record.isUntouched},
                                      {u"guests"_s, guests},
                                      {u"modules"_s, modules}})
         .toJson(QJsonDocument::Compact);
@@ -54,6 +61,8 @@ std::optional<UpdateRecord> parseUpdateRecord(const QByteArray &text)
                         .node = NodeName(json[u"node"_s].toString())};
     if (phase == updatePhaseKeyword(UpdatePhase::Returning))
         record.phase = UpdatePhase::Returning;
+    else
+        record.isUntouched = json[u"untouched"_s].toBool();
     if (json[u"formatVersion"_s].toInt() != updateRecordFormat || record.first.isEmpty()
         || record.node.isEmpty() || phase != updatePhaseKeyword(record.phase))
         return std::nullopt;

@@ -29,7 +29,10 @@ struct UpdateRecord {
     // The modules loaded on either node at the start. A node in standby may not load DRBD after a
     // reboot.
     KernelModules modules = {};
+    // No package of `node` has been installed yet. Release 1.0 ignores this, and never sets it.
+    bool isUntouched = false;
 
+    int progress() const; // increases with each write of the record
     bool isAheadOf(const UpdateRecord &other) const;
     friend bool operator==(const UpdateRecord &, const UpdateRecord &) = default;
 };

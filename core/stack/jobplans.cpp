@@ -5,6 +5,7 @@
 #include "core/action/run/jobrecord.h"
 #include "core/action/safety/defaultsafestates.h"
 #include "core/action/safety/safestate.h"
+#include "core/action/steps/preflight.h"
 #include "core/action/steps/testedstep.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
@@ -44,8 +45,24 @@ std::optional<Job> findStoppedJob(ActionPlan &plan, const QString &id,
     return std::nullopt;
 }
 
+// The file is shared, and only a node with quorum can remove it.
+void addStoppedListRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &snapshot)
+{
+    const NodeName node = survivorOf({}, snapshot);
+    const auto isGone = [node](const ClusterSnapshot &now) {
+        const PveHaStatus *status = freshFact(now, node, &Machine::pveHa);
+        return status && status->awaitingClusterStart.isEmpty();
+    };
+    plan.steps.push_back(
+        commandStep(Message::tr("Remove the progress record from the nodes"), node,
+                    visibleScript(R"(rm -f "$BINOME_ROOT$1")", {job.file}),
+                    conditionFrom(isGone, Message::tr("%1 was not changed.", {job.file}))));
+}
+
 void addRecordRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &snapshot)
 {
+    if (isListOfStoppedGuests(job))
+        return addStoppedListRemoval(plan, job, snapshot);
     // That record is a script, which also undoes what it has prepared.
     const Command remove = job.intent.kind == JobKind::PowerFailure
         ? visibleScript(R"(sh "$BINOME_ROOT$1" cancel)", {job.file})
@@ -126,7 +143,7 @@ ActionPlan planJobResumption(const QString &id, const ClusterSnapshot &snapshot)
         return planVerb({VerbKind::UpdateNodes, job->node}, snapshot);
     if (kind == JobKind::ClusterStop && verb && entryOf(verb->kind).traits.job == kind)
         return planVerb(*verb, snapshot);
-    if (kind == JobKind::PowerFailure)
+    if (kind == JobKind::PowerFailure || isListOfStoppedGuests(*job))
         return planVerb({VerbKind::ColdStart, nodesOf(snapshot).value(0)}, snapshot);
     if (kind == JobKind::Drill)
         return planEndOfDrill(plan, *job, snapshot);
@@ -149,6 +166,10 @@ ActionPlan planJobAbandonment(const QString &id, const ClusterSnapshot &snapshot
     }
     if (job->state == JobState::Unreadable)
         warn(plan, "job.unreadable", jobStatusText(*job));
+    if (job->intent.kind == JobKind::ClusterStop)
+        warn(plan, "job.stopped",
+             Message::tr(
+                 "The HA guests that this job stopped will stay stopped until you start them"));
     if (job->leavesNodeUnfit)
         warn(plan, "job.unfit",
              Message::tr("%1 may be partly upgraded. Check its packages before it runs guests",

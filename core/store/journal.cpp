@@ -20,13 +20,21 @@ Journal::~Journal()
     m_thread.end([this] { m_file.close(); });
 }
 
+// Every call retries, and the watcher reads the file every few seconds.
+void Journal::logFailureOnce(const Error &error)
+{
+    const QString text = logText(error.what);
+    if (std::exchange(m_loggedFailure, text) != text)
+        qCWarning(lcStore) << text << error.detail;
+}
+
 Expected<void> Journal::ensureFileOpen()
 {
     if (m_file.isOpen())
         return {};
     const Expected<void> done = m_file.open();
     if (!done)
-        qCWarning(lcStore) << logText(done.error().what) << done.error().detail;
+        logFailureOnce(done.error());
     if (const QString renamedPath = m_file.damagedFilePath(); !renamedPath.isEmpty()) {
         m_unreportedDamage = renamedPath;
         m_obsoleteIds += std::exchange(m_issuedIds, {});
@@ -61,9 +69,10 @@ Expected<qint64> Journal::append(const QByteArray &line, qint64 of)
                        Message::tr("The audit log was damaged during this action"));
     const Expected<qint64> id = m_file.append(line);
     if (id) {
+        m_loggedFailure.clear();
         emit written(of == 0 ? *id : of);
     } else {
-        qCWarning(lcStore) << logText(id.error().what) << id.error().detail;
+        logFailureOnce(id.error());
         m_file.close();
     }
     return id;
@@ -78,6 +87,7 @@ Expected<QList<JournalEntry>> Journal::read()
         m_read = number;
     };
     return ensureFileOpen().and_then([&] { return m_file.read(take, m_read); }).map([this] {
+        m_loggedFailure.clear();
         return m_reader.entries();
     });
 }

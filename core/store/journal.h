@@ -50,6 +50,7 @@ signals:
     void quarantined(const QString &file); // a damaged file was replaced by a new one
 
 private:
+    void logFailureOnce(const Error &error);
     Expected<void> ensureFileOpen();
     Expected<qint64> begin(const QByteArray &line);
     // `of` is the entry's id, or 0 for a new entry.
@@ -62,6 +63,7 @@ private:
     QString m_unreportedDamage; // a damaged file that is not reported yet
     QSet<qint64> m_issuedIds; // entry ids that were issued for the current file
     QSet<qint64> m_obsoleteIds; // ids issued for a renamed file, which now refer to other entries
+    QString m_loggedFailure; // empty once the file works again
     JournalFile m_file;
     JournalReader m_reader;
     qint64 m_read = 0; // the last line read

@@ -19,6 +19,9 @@ if { read -r key && read -r end && read -r start && read -r owner; } 2>/dev/null
 fi
 if read -r job 2>/dev/null <"$lease/job"; then printf 'action %s\n' "$job"; fi
 
+for folder in "$lease" "$root/var/lib/binome" "$root/var/lib/binome/jobs" "$root/var/lib/binome/update"; do
+  [ ! -d "$folder" ] || { [ -r "$folder" ] && [ -x "$folder" ]; } || printf 'denied %s\n' "${folder#"$root"}"
+done
 for file in "$lease"/*.json "$root"/var/lib/binome/jobs/*.json "$root/var/lib/binome/update/record"; do
     [ -f "$file" ] || continue
     text=$(head -c 262144 "$file" 2>/dev/null | tr '\n\0' ' ?')

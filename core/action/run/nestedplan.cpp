@@ -24,6 +24,9 @@ public:
     }
     Expected<void> confirmLease(int /*index*/, const StepInfo &next) override
     {
+        // An abort that came too late for its step stays in force for the whole enclosing step.
+        if (m_shell.isAbortRequested() && !next.abortCommand.isEmpty())
+            m_cancellation.requestStopBetweenSteps();
         return m_shell.beginNestedStep(next);
     }
     Expected<void> stepBegan(int /*index*/, const StepInfo &step) override
@@ -41,6 +44,7 @@ public:
             m_shell.reportFinding(finding);
     }
 
+    Cancellation &cancellation() { return m_cancellation; }
     Expected<void> conclude(const Outcome &outcome)
     {
         m_shell.endNestedStep();
@@ -52,6 +56,7 @@ public:
 
 private:
     Shell &m_shell;
+    Cancellation m_cancellation; // a stop request arrives through the shell
 };
 } // namespace
 
@@ -76,8 +81,7 @@ Expected<FreshPlan> planNested(Shell &shell, const Planner &planner)
 Expected<void> runNested(Shell &shell, const FreshPlan &fresh)
 {
     EnclosingStep environment(shell);
-    Cancellation cancellation; // a stop request arrives through the shell
-    return environment.conclude(runPlan(fresh, environment, cancellation));
+    return environment.conclude(runPlan(fresh, environment, environment.cancellation()));
 }
 
 Expected<void> runNested(Shell &shell, const Planner &planner)
@@ -90,7 +94,6 @@ Expected<void> runNested(Shell &shell, const Planner &planner)
 Expected<void> runNestedStep(Shell &shell, const Step &step)
 {
     EnclosingStep environment(shell);
-    Cancellation cancellation;
-    return environment.conclude(runSteps({step}, environment, cancellation));
+    return environment.conclude(runSteps({step}, environment, environment.cancellation()));
 }
 } // namespace Core

@@ -47,6 +47,9 @@ int listJobs(const CommandLine &line, Session &session)
     const SnapshotPtr snapshot = session.store().current();
     if (reportsOfFact(*snapshot, &Machine::jobs).empty())
         return ended(NotWell, Message::tr("No node has reported its jobs"));
+    for (const Problem &problem : unknownJobProblems(*snapshot))
+        printErrorLine(
+            Message::tr("%1. %2", {MessageList{problem.title}, MessageList{problem.consequence}}));
     const Jobs jobs = jobsOf(*snapshot);
     if (line.has(jsonOption)) {
         JsonWriter json;
@@ -103,8 +106,10 @@ int readUnfinishedJob(const CommandLine &line, JobIntent &job)
 
 int resumeStage(const CommandLine &line, JobIntent job)
 {
-    const QStringList options
+    QStringList options
         = job.newDisk.isEmpty() ? QStringList() : QStringList{u"--new-disk"_s, job.newDisk};
+    if (const std::optional<QString> file = line.value(pduPasswordOption))
+        options << QString::fromLatin1(pduPasswordOption.name) << *file;
     const int result = delegateTo(setupSubcommand(), options,
                                   {job.undoesStage ? u"undo"_s : u"apply"_s, job.subject}, line);
     if (result == Done && !line.has(planOption) && readUnfinishedJob(line, job) == Done
@@ -173,7 +178,7 @@ Subcommand jobsSubcommand()
            {"CLUSTER resume ID", QT_TRANSLATE_NOOP("Core", "Continue an unfinished job.")},
            {"CLUSTER abandon ID",
             QT_TRANSLATE_NOOP("Core", "Remove the record of an unfinished job.")}},
-        .options = withActionOptions(),
+        .options = withActionOptions({pduPasswordOption}),
         .example = "jobs production resume update"};
 }
 } // namespace Ctl

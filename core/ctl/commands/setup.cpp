@@ -28,9 +28,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr Option pduPasswordOption{
-    "--pdu-password-file", "FILE",
-    QT_TRANSLATE_NOOP("Core", "Read the PDU password, or one line per node.")};
 constexpr Option quorumServerOption{
     "--quorum-server", "ADDRESS",
     QT_TRANSLATE_NOOP("Core", "Add [user@]host[:port] to the profile.")};

@@ -91,6 +91,12 @@ struct CorosyncVersions {
     friend bool operator==(const CorosyncVersions &, const CorosyncVersions &) = default;
 };
 
+// How the absent members left, according to the journal of the queried node.
+struct CorosyncDepartures {
+    QMap<quint32, bool> sentLeaveMessage; // by node id; only a clean stop of corosync sends it
+    friend bool operator==(const CorosyncDepartures &, const CorosyncDepartures &) = default;
+};
+
 // The clusters connected to the quorum server, as reported by corosync-qnetd.
 struct QnetdClusters {
     QStringList names;

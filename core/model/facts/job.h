@@ -51,11 +51,13 @@ struct NodeJobs {
     // The last action since the node booted. It is running only while its lease is unexpired.
     std::optional<Job> action;
     Jobs records;
+    QStringList deniedFolders = {}; // this login cannot look for records in them
     friend bool operator==(const NodeJobs &, const NodeJobs &) = default;
 };
 
 constexpr auto updateRecordFile = "/var/lib/binome/update/record";
 constexpr auto powerReturnFile = "/var/lib/binome/power-return";
+constexpr auto stoppedGuestsFile = "/etc/pve/binome-stopped-guests";
 
 // The path of the job's shared record. Empty if it has none, or one in a format of its own.
 QString sharedRecordFile(const JobIntent &job);

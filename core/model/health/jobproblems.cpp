@@ -33,6 +33,8 @@ Problem jobProblem(ProblemKind kind, const Job &job, const ClusterSnapshot &snap
     for (const NodeFact<NodeJobs> &node : reportsOfFact(snapshot, &Machine::jobs)) {
         if (firstWith(node.reported.records, &Job::id, job.id()))
             problem.evidence << node.evidence;
+        else if (isListOfStoppedGuests(job))
+            problem.evidence << node.machine.pveHa.evidence;
     }
     return problem;
 }
@@ -87,6 +89,37 @@ Problem powerFailureProblem(const Job &job, const ClusterSnapshot &snapshot)
     return problem;
 }
 
+std::optional<Problem> unknownJobProblem(const Machine &node)
+{
+    const QString name = node.name.text();
+    Problem problem{.kind = ProblemKind::JobsUnknown,
+                    .subject = name,
+                    .state = VerdictState::Unknown,
+                    .title = Message::tr("Jobs not checked on %1", {name}),
+                    .evidence = {node.jobs.evidence},
+                    .node = node.name};
+    if (const std::optional<Error> &error = node.jobs.error) {
+        if (error->kind == ErrorKind::Unreachable || error->kind == ErrorKind::Cancelled)
+            return std::nullopt; // a lost connection has its own problem
+        if (error->detail.contains(u"Permission denied"))
+            problem.state = VerdictState::Ok;
+        problem.consequence
+            = Message::tr("%1. An unfinished job may go unnoticed", {MessageList{error->what}});
+        problem.nextStep = Message::tr("Check /var/lib/binome and its file system on %1", {name});
+        return problem;
+    }
+    if (!node.jobs.value || node.jobs.value->deniedFolders.isEmpty())
+        return std::nullopt;
+    const QStringList &folders = node.jobs.value->deniedFolders;
+    problem.state = VerdictState::Ok;
+    problem.consequence = Message::tr(
+        "This login cannot read %1. An unfinished job may go unnoticed", {folders.join(u", ")});
+    problem.nextStep = Message::tr(
+        "Run “%1” as root on %2",
+        {QString::fromUtf8(shellLine({u"chmod"_s, QStringList{u"go+rx"_s} + folders})), name});
+    return problem;
+}
+
 void noteRunningJob(Problems &problems, const Job &job)
 {
     const Message status = runningJobText(job);
@@ -104,8 +137,21 @@ void noteRunningJob(Problems &problems, const Job &job)
 }
 } // namespace
 
+Problems unknownJobProblems(const ClusterSnapshot &snapshot)
+{
+    Problems problems;
+    for (const Machine &node : snapshot.machines) {
+        if (!isMachineReachable(node))
+            continue;
+        if (const std::optional<Problem> problem = unknownJobProblem(node))
+            problems << *problem;
+    }
+    return problems;
+}
+
 void applyJobs(Problems &problems, const ClusterSnapshot &snapshot)
 {
+    problems << unknownJobProblems(snapshot);
     for (const Job &job : jobsOf(snapshot)) {
         if (job.state == JobState::Unreadable)
             problems << unreadableJobProblem(job, snapshot);

@@ -11,6 +11,8 @@ namespace Core
 // expects is replaced, because following it would interfere with the job.
 void applyJobs(Problems &problems, const ClusterSnapshot &snapshot);
 
+// One problem for each reachable node whose jobs cannot be read; advice if the login lacks rights.
+Problems unknownJobProblems(const ClusterSnapshot &snapshot);
 Message unfinishedJobTitle(const Job &job);
 Message resumeOrAbandonAdvice(const Job &job);
 } // namespace Core

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
 #include "core/model/health/savedcopies.h"
 
 #include <algorithm>
@@ -24,6 +25,20 @@ void addNewestCopy(Jobs &jobs, const Job &copy, const std::function<QString(cons
         jobs << copy;
     else if (order(copy) > order(*known))
         *known = copy;
+}
+
+// Without a report of the jobs, it is unknown whether the stop is still running.
+bool listsStoppedGuests(const Machine &node)
+{
+    const PveHaStatus *status = freshFact(node, node.pveHa);
+    return status && node.jobs.known() && reportsQuorum(node)
+        && countGuestsAwaitingStart(*status) > 0;
+}
+
+bool mayHaveStoppedGuests(const Job &job)
+{
+    return job.intent.kind == JobKind::ClusterStop || job.intent.kind == JobKind::PowerFailure
+        || (job.state == JobState::Running && isUndescribed(job));
 }
 
 Jobs recordedJobs(const ClusterSnapshot &snapshot)
@@ -66,10 +81,28 @@ std::optional<Job> runningAction(const ClusterSnapshot &snapshot)
     return running ? std::optional(*running) : std::nullopt;
 }
 
+int countGuestsAwaitingStart(const PveHaStatus &status)
+{
+    return int(std::ranges::count_if(status.resources, [&status](const PveHaResource &resource) {
+        return resource.stopped && status.awaitingClusterStart.contains(resource.name);
+    }));
+}
+
+bool isListOfStoppedGuests(const Job &job)
+{
+    return job.file == QLatin1StringView(stoppedGuestsFile);
+}
+
 Jobs jobsOf(const ClusterSnapshot &snapshot)
 {
     Jobs jobs = recordedJobs(snapshot);
     const std::optional<Job> action = runningAction(snapshot);
+    const bool isStopKnown = std::ranges::any_of(jobs, mayHaveStoppedGuests)
+        || (action && mayHaveStoppedGuests(*action));
+    if (!isStopKnown && std::ranges::any_of(snapshot.machines, listsStoppedGuests))
+        jobs << Job{.intent = {JobKind::ClusterStop},
+                    .title = Message::tr("Stop the whole cluster"),
+                    .file = QString::fromLatin1(stoppedGuestsFile)};
     if (!action)
         return jobs;
     jobs.removeIf([&action](const Job &record) {

@@ -98,7 +98,7 @@ Step updateDrainStep(const UpdateStack &stack, const UpdateRecord &record)
     step.recover = [&stack, record, wasDrained](Shell &shell) -> Expected<void> {
         const SnapshotPtr now = shell.freshSnapshot();
         const QList<int> guests = recordedHaGuests(record, *now);
-        if (*wasDrained && guestsLeftDown(guests, *now).isEmpty())
+        if (*wasDrained && !record.isUntouched && guestsLeftDown(guests, *now).isEmpty())
             return refused(Message::tr("%1 stays out of service, because it may be partly upgraded",
                                        {record.node.text()}));
         const Expected<void> undone = stack.undoDrain(shell, record.node, guests);
@@ -117,8 +117,8 @@ void addUpgradeSteps(std::vector<Step> &steps, const UpdateStack &stack, const U
     steps.push_back(updateStep(stack,
                                updateStepInfo(Message::tr("Upgrade the packages of %1", name),
                                               previewOf(startUpgradeCommand()), node),
-                               [&stack, node, changes](Shell &shell) {
-                                   return upgradePackages(shell, stack, node, changes);
+                               [&stack, record, changes](Shell &shell) {
+                                   return upgradePackages(shell, stack, record, changes);
                                }));
     if (!record.modules.isEmpty()) {
         const QStringList modules = record.modules.keys();
@@ -206,11 +206,13 @@ void addUpdateSteps(ActionPlan &plan, const UpdateStack &stack, const UpdateReco
         UpdateRecord progress = record;
         progress.node = turn.node;
         progress.phase = turn.from;
+        progress.isUntouched = record.isUntouched || turn.node != record.node;
         const int firstStep = int(steps.size());
         if (turn.from == UpdatePhase::Upgrading)
             addUpgradeSteps(steps, stack, progress, turn.survey.changes);
         plan.job.effects << effectsOfUpdateTurn(progress, firstStep, int(steps.size()));
         progress.phase = UpdatePhase::Returning;
+        progress.isUntouched = false;
         addReturnSteps(steps, stack, progress);
     }
     steps.push_back(removeUpdateRecordStep(nodesOf(snapshot)));

@@ -8,6 +8,7 @@
 #include "core/action/steps/limitedshell.h"
 #include "core/base/shortlist.h"
 #include "core/stack/corosync/packagechecks.h"
+#include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updatereadiness.h"
 #include "core/stack/corosync/updatescripts.h"
 
@@ -162,9 +163,10 @@ Expected<void> rebootDrainedNode(Shell &shell, const UpdateStack &stack, const N
 }
 } // namespace
 
-Expected<void> upgradePackages(Shell &shell, const UpdateStack &stack, const NodeName &node,
+Expected<void> upgradePackages(Shell &shell, const UpdateStack &stack, UpdateRecord record,
                                const QList<PackageChange> &approved)
 {
+    const NodeName node = record.node;
     const Expected<PackageSurvey> before = surveyPackages(shell, node);
     if (!before)
         return tl::unexpected(before.error());
@@ -175,9 +177,12 @@ Expected<void> upgradePackages(Shell &shell, const UpdateStack &stack, const Nod
             return refused(Message::tr("The pending packages of %1 have changed since the plan "
                                        "was shown, so none were installed",
                                        {node.text()}));
-        const Expected<void> started = awaitDrained(shell, stack, node).and_then([&] {
-            return runExpectingSuccess(shell, node, startUpgradeCommand());
-        });
+        record.isUntouched = false;
+        const Expected<void> started
+            = awaitDrained(shell, stack, node)
+                  .and_then([&] { return saveUpdateRecord(shell, record); })
+                  .and_then(
+                      [&] { return runExpectingSuccess(shell, node, startUpgradeCommand()); });
         if (!started)
             return started;
     }

@@ -10,7 +10,7 @@ namespace Core
 {
 // Installs the approved changes, or follows the upgrade that is already running. Refuses if other
 // changes are pending.
-Expected<void> upgradePackages(Shell &shell, const UpdateStack &stack, const NodeName &node,
+Expected<void> upgradePackages(Shell &shell, const UpdateStack &stack, UpdateRecord record,
                                const QList<PackageChange> &approved);
 Expected<void> checkNextKernel(Shell &shell, const NodeName &node, const KernelModules &required);
 inline constexpr std::chrono::milliseconds backupWaitBeforeReboot = std::chrono::hours(1);

@@ -3,6 +3,7 @@
 #include "core/stack/pve/unfinishedstop.h"
 
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -12,17 +13,13 @@ namespace Core
 Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
 {
     for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
-        const auto count = std::ranges::count_if(
-            node.reported.resources, [&node](const PveHaResource &resource) {
-                return resource.stopped
-                    && node.reported.awaitingClusterStart.contains(resource.name);
-            });
+        const int count = countGuestsAwaitingStart(node.reported);
         if (count == 0)
             continue;
         return {{.kind = ProblemKind::ClusterStopped,
                  .verdict = VerdictKind::Service,
                  .title = message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) awaiting cluster start"),
-                                  {}, int(count)),
+                                  {}, count),
                  .consequence
                  = Message::tr("a cluster stop has not finished. Run “Start the whole cluster” "
                                "to restore the service"),
@@ -33,6 +30,10 @@ Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
 
 QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
 {
+    const auto isStop = [](const Job &job) { return job.intent.kind == JobKind::ClusterStop; };
+    if (!unfinishedStopProblems(snapshot).isEmpty()
+        || std::ranges::any_of(jobsOf(snapshot), isStop))
+        return {};
     for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!node.reported.awaitingClusterStart.isEmpty())
             return {makeProbeFinding(
@@ -41,7 +42,7 @@ QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
                     "Core",
                     "A cluster stop has not finished. “Start the whole cluster” starts the guests "
                     "listed in %1. Delete that file to keep their current state"),
-                {QStringLiteral("/etc/pve/binome-stopped-guests")}, node.evidence)};
+                {QString::fromLatin1(stoppedGuestsFile)}, node.evidence)};
     }
     return {};
 }

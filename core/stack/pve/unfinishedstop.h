@@ -9,6 +9,6 @@
 namespace Core
 {
 Problems unfinishedStopProblems(const ClusterSnapshot &snapshot);
-// Also reported once the guests run again, because the next cluster start still acts on the list.
+// A list that nothing else reports, because its guests run again. The next start still acts on it.
 QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot);
 } // namespace Core

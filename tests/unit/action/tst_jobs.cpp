@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/run/nestedplan.h"
+#include "core/ctl/onecluster.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/jobs.h"
 #include "core/parse/nodejobs.h"
 #include "core/provider/jobprobes.h"
 #include "core/stack/jobplans.h"
+#include "core/store/journal.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/actionconsoles.h"
@@ -158,6 +160,54 @@ private slots:
         const ActionPlan fence = planVerb({VerbKind::Fence, node1}, fenceable);
         QVERIFY(!fence.blocked());
         QVERIFY(firstWith(fence.findings, &Finding::id, u"job.unfinished"_s));
+    }
+
+    // A resume loads the profile twice, and the passwords may come from a pipe.
+    void theBmcPasswordFileIsReadOnce()
+    {
+        const JobNodes nodes;
+        const QString root = nodes.reach.roots.value(node1);
+        nodes.write(u"/c.json"_s,
+                    "{\"formatVersion\":1,\"name\":\"c\",\"machines\":[{\"name\":\"node1\","
+                    "\"address\":\"127.0.0.1\"}]}");
+        nodes.write(u"/bmc"_s, "one\n");
+        QFile file(root + u"/bmc"_s);
+        file.setPermissions(QFile::ReadOwner);
+        Ctl::setBmcPasswordFile(file.fileName());
+        const auto reset = qScopeGuard([] { Ctl::setBmcPasswordFile({}); });
+        QVERIFY(Ctl::loadCluster(root + u"/c.json"_s));
+        QVERIFY(file.remove());
+        QVERIFY(Ctl::loadCluster(root + u"/c.json"_s));
+        QCOMPARE(Ctl::givenBmcPasswords().value(node1), u"one"_s);
+    }
+
+    void noNestedMigrationStartsAfterAnAbort()
+    {
+        Testing::FakeShell shell(Sample::haCluster());
+        int started = 0;
+        const auto abortTooLate = [&](Shell &) {
+            ++started;
+            shell.recalled = true;
+            return Expected<void>();
+        };
+        const Step migration{
+            {.title = message("Migrate"), .isSkippable = true, .abortCommand = u"migrate_cancel"_s},
+            abortTooLate,
+            ok};
+        QVERIFY(runNestedStep(shell, migration));
+        const Expected<void> second = runNestedStep(shell, migration);
+        QCOMPARE(started, 1);
+        QCOMPARE(second.error().kind, ErrorKind::Cancelled);
+    }
+
+    void anUnwritableAuditLogIsLoggedOnce()
+    {
+        const QRegularExpression warning(u"audit log"_s);
+        QTest::ignoreMessage(QtWarningMsg, warning);
+        QTest::failOnWarning(warning);
+        Journal journal(u"/dev/null/journal.db"_s);
+        for (int attempt = 0; attempt < 3; ++attempt)
+            QVERIFY(!journal.entries().result());
     }
 
     void aNestedPlanChecksItsEndState()

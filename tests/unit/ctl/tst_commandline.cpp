@@ -71,6 +71,7 @@ private slots:
             u"parse proc-drbd -"_s,
             u"add n a b --identity f --host-key x --host-key y --role operator"_s,
             u"trust c x y"_s,
+            u"jobs c resume setup-second-fencing --pdu-password-file g"_s + action,
             u"setup c apply storage --bmc-password-file f --pdu-password-file g --quorum-server q --new-disk n:d --host-key x"_s
                 + action,
             u"status c --json --watch"_s,

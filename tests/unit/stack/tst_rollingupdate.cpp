@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/testmain.h"
+#include "tests/unit/pveguests.h"
 #include "tests/unit/updatedpair.h"
 
 using namespace Core;
@@ -234,6 +235,30 @@ private slots:
         };
         QCOMPARE(cluster.runUpdatePlan(cluster.plan()), QString());
         QVERIFY(waited);
+    }
+
+    void maintenanceCanEndUntilTheUpgradeStarts()
+    {
+        UpdatedPair cluster;
+        const auto blockersOfEnd = [&cluster] {
+            const QByteArray jobs
+                = "record /var/lib/binome/update/record\t" + cluster.nodes[pve1].record;
+            return blockersOf(nodePlanOf(VerbKind::EndMaintenance, pve1,
+                                         withOutput(*cluster.freshSnapshot(), pve1, "jobs", jobs)));
+        };
+        const auto stopAfterDrain = [&cluster] {
+            const ActionPlan plan = cluster.plan();
+            cluster.nodes[pve1].pending += "Inst lib" + QByteArray::number(cluster.changes.size())
+                + " [1] (2 Proxmox:13 [amd64])\n";
+            return cluster.runUpdatePlan(plan);
+        };
+        VERIFY_MENTIONS(stopAfterDrain(), "have changed");
+        QCOMPARE(blockersOfEnd(), QString());
+        cluster.nodes[pve1].upgrade.exitCode = 100;
+        VERIFY_MENTIONS(cluster.runUpdatePlan(cluster.plan()), "upgrade of pve1 failed");
+        QCOMPARE(blockersOfEnd(), u"job.unfinished"_s);
+        VERIFY_MENTIONS(stopAfterDrain(), "have changed");
+        QCOMPARE(blockersOfEnd(), u"job.unfinished"_s);
     }
 
     void packagesThatWereNotShownAreNotInstalled()
