@@ -365,8 +365,6 @@ void ProbeSchedule::handleProbeResult(int index, const ProbeResult &result, bool
         m_settledAt.insert(index, now);
     m_restUntil = now + std::min<std::chrono::milliseconds>(now - m_batchSentAt, maxBatchPause)
         + m_skippedPause;
-    if (probe.pauseAfter && m_due.at(index) > now) // unless another run was requested meanwhile
-        m_due[index] = std::max(m_due.at(index), now + probe.pauseAfter(result));
     if (timedOut(result.exitCode)) {
         // The probe would hang again and delay the others. The probes queued after it are due now.
         m_restUntil = now;
@@ -374,6 +372,8 @@ void ProbeSchedule::handleProbeResult(int index, const ProbeResult &result, bool
             due = std::min(due, now);
         m_due[index] = now + std::max(m_slowdown * probe.period, 6 * probe.timeout);
     }
+    if (probe.pauseAfter && m_due.at(index) > now) // unless another run was requested meanwhile
+        m_due[index] = std::max(m_due.at(index), now + probe.pauseAfter(result));
     emit answered(probe, result, same);
     // Queued, since the stream may still be emitting signals. Probes that became due meanwhile, as
     // followers or through a change, do not wait for the next tick.

@@ -39,9 +39,9 @@ size_t replicaLayoutOf(const ClusterSnapshot &snapshot)
         for (const ZfsPool &pool : node.reported)
             hash = qHashMulti(hash, pool.name, pool.health);
     }
-    for (const auto &node : reportsOfFact(snapshot, &Machine::pveReplicationRuns)) {
-        for (const PveReplicationRun &run : node.reported)
-            hash = qHashMulti(hash, run.guest, run.last.has_value(), run.failures > 0);
+    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
+        if (const PveReplicationRun *run = lastRunOf(job, snapshot))
+            hash = qHashMulti(hash, job.id, run->last.has_value(), run->failures > 0);
     }
     return hash;
 }

@@ -17,10 +17,10 @@ set -eu
     $1 == "seconds" { seconds = $2 + $3 + $4 + $5 }
     END {
         if (datasets == "") exit 1
-        # The pause that core/stack/pve/zfsprobes.cpp derives from the same counts.
-        pause = datasets * 0.4 + snapshots * 0.05
+        # The shortest pause that core/stack/pve/zfsprobes.cpp makes after such a listing.
+        pause = datasets < 50 && snapshots < 250 ? 0 : 700 * seconds
         if (pause < 60) pause = 60
-        if (pause > 900) pause = 900
+        if (pause > 1800) pause = 1800
         printf "listing %d datasets and %d snapshots takes %.2f s of CPU time every %d s: %.2f %% of a core\n",
             datasets, snapshots, seconds, pause, 100 * seconds / pause
     }'

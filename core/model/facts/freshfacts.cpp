@@ -53,7 +53,8 @@ const HaStatus *mostReliableHaStatus(const ClusterSnapshot &snapshot, EvidenceRe
 {
     const HaStatus *best = nullptr;
     for (const NodeFact<HaStatus> &report : reportsOfFact(snapshot, &Machine::ha)) {
-        if (report.machine.pveHa.value && !holdsClusterFiles(report.machine, snapshot))
+        if (report.machine.providers.contains(u"proxmoxve")
+            && !holdsClusterFiles(report.machine, snapshot))
             continue;
         if (best && reliabilityOf(*best) >= reliabilityOf(report.reported))
             continue;

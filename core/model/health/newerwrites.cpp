@@ -15,23 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Whether `owner` has the guest, and a replication snapshot that none of its own runs accounts for.
-// A migration hands the job's state to the new node, and a failover does not.
-bool runsOnReceivedReplica(const Machine &owner, const ZfsReplica &replica)
-{
-    const VmPlacements *placements = freshFact(owner, owner.placements);
-    const PveReplicationRuns *runs = freshFact(owner, owner.pveReplicationRuns);
-    const std::optional<ZfsVolumes> &listing = owner.zfsVolumes.value;
-    if (!placements || !runs
-        || (listing && listing->roles.value(replica.guest) != VolumeRole::Unsynced))
-        return false;
-    const VmPlacement *placement = firstWith(*placements, &VmPlacement::id, replica.guest);
-    const auto madeIt = [&replica](const PveReplicationRun &run) {
-        return run.guest == replica.guest && (run.last || run.lastTry == replica.takenAt);
-    };
-    return placement && placement->node == owner.name && !firstOf(*runs, madeIt);
-}
-
 // Unset unless the amount is known for every volume.
 std::optional<Bytes> writtenOnOldNode(const GuestReplication &job, const ClusterSnapshot &snapshot)
 {
@@ -67,7 +50,7 @@ std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &n
         .guestName = longGuestName(job->guest, node.reported.settings.value(job->guest).name),
         .oldNode = oldNode,
         .owner = owner.name,
-        .evidence = {owner.zfsReplicas.evidence, owner.pveReplicationRuns.evidence},
+        .evidence = {owner.zfsReplicas.evidence, replicasSentBy(owner).evidence},
         .written = written};
 }
 

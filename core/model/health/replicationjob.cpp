@@ -251,6 +251,28 @@ std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const No
     return time;
 }
 
+bool runsOnReceivedReplica(const Machine &owner, const ZfsReplica &replica)
+{
+    const VmPlacements *placements = freshFact(owner, owner.placements);
+    const PveReplicationRuns *runs = freshFact(owner, owner.pveReplicationRuns);
+    const std::optional<ZfsVolumes> &listing = owner.zfsVolumes.value;
+    if (!placements || !runs
+        || (listing && listing->roles.value(replica.guest) != VolumeRole::Unsynced))
+        return false;
+    const VmPlacement *placement = firstWith(*placements, &VmPlacement::id, replica.guest);
+    const auto madeIt = [&replica](const PveReplicationRun &run) {
+        return run.guest == replica.guest && (run.last || run.lastTry == replica.takenAt);
+    };
+    return placement && placement->node == owner.name && !firstOf(*runs, madeIt);
+}
+
+PveReplicationRun lastKnownRunOf(int guest, const Machine &source, const NodeName &target)
+{
+    const PveReplicationRuns runs = source.pveReplicationRuns.value.value_or(PveReplicationRuns());
+    const PveReplicationRun *run = findJobRunTo(target, guest, runs);
+    return run ? *run : PveReplicationRun();
+}
+
 SentReplicas replicasSentBy(const Machine &source)
 {
     const PveReplicationRuns *runs = freshFact(source, source.pveReplicationRuns);

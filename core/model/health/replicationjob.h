@@ -55,6 +55,12 @@ const PveReplicationRun *lastRunOf(const GuestReplication &job, const ClusterSna
 std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const NodeName &source,
                                        const ClusterSnapshot &snapshot);
 
+// As last reported by `source`, even if it is unreachable. Empty if it had no state for the job.
+PveReplicationRun lastKnownRunOf(int guest, const Machine &source, const NodeName &target);
+// Whether `owner` has the guest, and a replication snapshot that none of its own runs accounts for.
+// A migration hands the job's state to the new node, and a failover does not.
+bool runsOnReceivedReplica(const Machine &owner, const ZfsReplica &replica);
+
 // The replicas that one node has made of its guests.
 struct SentReplicas {
     struct Replica {

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/replicationjob.h"
 
 #include <algorithm>
 
@@ -225,15 +226,6 @@ void VolumeComparison::compareWithoutRun()
         setUnrelated();
     if (result.writtenOnTarget == Bytes())
         result.state = VolumeState::Current;
-}
-
-PveReplicationRun lastKnownRunOf(int guest, const Machine &source, const NodeName &target)
-{
-    const PveReplicationRuns runs = source.pveReplicationRuns.value.value_or(PveReplicationRuns());
-    const PveReplicationRun *run = firstOf(runs, [&](const PveReplicationRun &candidate) {
-        return candidate.guest == guest && candidate.target == target;
-    });
-    return run ? *run : PveReplicationRun();
 }
 
 VolumeReplica compareVolume(const GuestDisk &disk, const Storage &storage, const Machine &source,

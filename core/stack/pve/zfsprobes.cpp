@@ -49,11 +49,16 @@ QList<Fact> zfsReplicaFacts(const ProbeResult &result, const std::optional<Error
 // Keeps the load about the same for any number of snapshots; see docs/performance.md.
 std::chrono::milliseconds pauseAfterVolumeListing(const ProbeResult &result)
 {
-    if (result.exitCode == 0 && !result.output.isEmpty() && !isZfsVolumeListing(result.output))
+    if (result.exitCode != 0)
+        return result.duration > 10s ? 5min : 0min;
+    if (!result.output.isEmpty() && !isZfsVolumeListing(result.output))
         return 5min; // the probe of release 1.0 has listed every snapshot
+    // The duration of a small listing shows only how busy the node is.
     const ZfsListingSize size = sizeOfZfsListing(result.output);
-    return std::min<std::chrono::milliseconds>(size.datasets * 400ms + size.snapshots * 50ms,
-                                               15min);
+    if (size.datasets < 50 && size.snapshots < 250)
+        return 0ms;
+    constexpr int pausePerDuration = 700; // at most 0.14 % of a core
+    return std::min<std::chrono::milliseconds>(pausePerDuration * result.duration, 30min);
 }
 } // namespace
 

@@ -82,12 +82,14 @@ private slots:
             u"/etc/pve/storage.cfg"_s,
             "zfspool: a\n\tpool tank/wiped\n\nrbd: b\n\tpool rbd\n\nzfspool: c\n\tpool usb\n");
         box.write(u"/etc/pve/.vmlist"_s,
-                  R"("1": { "node": "hautbois" }, "2": { "node": "hautbois" },)"
-                  R"("3": { "node": "hautbois" }, "4": { "node": "b" }, "5": { "node": "b" })");
+                  "\"1\": { \"node\": \"hautbois\" }, \"2\": { \"node\": \"hautbois\" },"
+                  "\"3\": { \"node\": \"hautbois\" }, \"4\": { \"node\": \"b\" }, \"5\": { "
+                  "\"node\": \"b\" }");
         box.write(u"/var/lib/pve-manager/pve-replication-state.json"_s,
-                  R"({"1":{"local/b":{"error":"\"9\":}","last_node":"hautbois","last_sync":7}},)"
-                  R"("2":{"local/b":{"last_sync":7,"last_node":"b"}},)"
-                  R"("3":{"local/b":{"last_sync":0}}})");
+                  "{\"1\":{\"local/"
+                  "b\":{\"error\":\"\\\"9\\\":}\",\"last_node\":\"hautbois\",\"last_sync\":7}},"
+                  "\"2\":{\"local/b\":{\"last_sync\":7,\"last_node\":\"b\"}},"
+                  "\"3\":{\"local/b\":{\"last_sync\":0}}}");
         box.write(u"/var/run/qemu-server/4.pid"_s, {});
         box.command(u"date"_s, "echo 2000");
         box.command(u"zfs"_s, "printf 'tank\\t512\\n'");
@@ -96,6 +98,17 @@ private slots:
                  "guest\t2\tmigrated\nguest\t3\tunsynced\nguest\t4\tmoving\nlisted\t1\t0\n");
         box.command(u"zfs"_s, "exit 1");
         QVERIFY(!zfsFactIn<ZfsReplicas>(box, probe, shell));
+    }
+
+    void aLargeListingPausesInProportionToItsCost()
+    {
+        const auto pauseAfter = [](const QByteArray &size) {
+            ProbeResult result = answer(u"zfs-replicas"_s, "volumes\t9\nlisted\t" + size + '\n');
+            result.duration = std::chrono::seconds(1);
+            return probeOf(result.probe.text())->pauseAfter(result);
+        };
+        QCOMPARE(pauseAfter("20\t20").count(), 0);
+        QCOMPARE(pauseAfter("200\t5000").count(), 700'000);
     }
 
     void otherScriptsAvoidASuspendedPool()

@@ -86,12 +86,13 @@ private slots:
         box.write(u"/etc/pve/storage.cfg"_s, "zfspool: tank\n\tpool tank/guests\n");
         box.write(u"/etc/pve/replication.cfg"_s, "local: 101-0\n");
         box.write(u"/etc/pve/.vmlist"_s,
-                  R"("101": { "node": ")" + node + R"(" }, "102": { "node": ")" + node + "\" }");
+                  "\"101\": { \"node\": \"" + node + "\" }, \"102\": { \"node\": \"" + node
+                      + "\" }");
         box.write(u"/var/lib/pve-manager/pve-replication-state.json"_s,
                   capturedListing(u"current"_s, u"jobs"_s).replace("pve2", node));
         box.write(u"/bin/zfs.out"_s, capturedListing(u"current"_s, u"pve2-zfs"_s));
         box.command(u"zfs"_s,
-                    R"(awk -v call="$ zfs $*" '/^[$]/ { on = $0 == call; next } on' "$0.out")");
+                    "awk -v call=\"$ zfs $*\" '/^[$]/ { on = $0 == call; next } on' \"$0.out\"");
         const auto withoutTime
             = [](const QByteArray &text) { return text.mid(text.indexOf('\n')); };
         QCOMPARE(withoutTime(box.run(u"zfs-replicas"_s, u"dash"_s).output),
