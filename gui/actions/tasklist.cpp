@@ -34,10 +34,18 @@ QString taskIdentity(const Core::JobIntent &job, const QStringList &commands)
     return job.kind == Core::JobKind::Action ? job.jobId() + commands.join(u'\n') : job.jobId();
 }
 
+bool isUpdateTask(const Task &task)
+{
+    return task.verb && task.verb->kind == Core::VerbKind::UpdateNodes;
+}
+
 bool isSameRequest(const Task &a, const Task &b)
 {
     if (a.cluster != b.cluster)
         return false;
+    // An update resumes on the node where it stopped, whichever node it began with.
+    if (isUpdateTask(a) && isUpdateTask(b))
+        return true;
     if (a.verb && b.verb)
         return *a.verb == *b.verb;
     return a.job.isEmpty() || b.job.isEmpty() ? a.title == b.title : a.job == b.job;
@@ -218,6 +226,14 @@ QList<Task> TaskList::unresolved() const
     std::sort(tasks.begin(), tasks.end(), [](const Task &a, const Task &b) {
         return a.at == b.at ? a.id > b.id : a.at > b.at;
     });
+    return tasks;
+}
+
+QList<Task> TaskList::awaitingRetry() const
+{
+    QList<Task> tasks = unresolved();
+    for (const Task &retry : running())
+        tasks.removeIf([&retry](const Task &task) { return isSameRequest(task, retry); });
     return tasks;
 }
 

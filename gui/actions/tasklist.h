@@ -50,6 +50,7 @@ public:
 
     QList<Task> running() const;
     QList<Task> unresolved() const; // newest first
+    QList<Task> awaitingRetry() const; // the unresolved tasks that are not running again
     std::optional<Task> lastDone() const; // the latest action of this session, if it succeeded
     std::optional<Task> find(int id) const;
 

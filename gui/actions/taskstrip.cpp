@@ -85,7 +85,7 @@ void TaskStrip::refresh()
     m_again->setText(tr("Plan again"));
     m_cancel->setText(tr("Cancel"));
     m_dismiss->setText(tr("Dismiss"));
-    const QList<Task> unresolved = m_center.tasks().unresolved();
+    const QList<Task> unresolved = m_center.tasks().awaitingRetry();
     const QList<Task> running = m_center.tasks().running();
     showUnresolved(unresolved.isEmpty() ? nullptr : &unresolved.first());
     const QMap<QString, Core::Job> others = m_center.actionsOfOthers();
@@ -164,7 +164,7 @@ void TaskStrip::showIdle()
 void TaskStrip::fillMenu()
 {
     m_menu->clear();
-    const QList<Task> unresolved = m_center.tasks().unresolved();
+    const QList<Task> unresolved = m_center.tasks().awaitingRetry();
     const QList<Task> others = m_center.tasks().running().mid(1) + unresolved.mid(1);
     for (const Task &task : others.mid(0, tasksInMenu))
         m_menu->addAction(statusOf(task).replace(u'&', QStringLiteral("&&")), this,

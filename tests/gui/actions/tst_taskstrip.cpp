@@ -181,6 +181,20 @@ private slots:
         QVERIFY(!desk.unresolved()->isVisible());
     }
 
+    void aResumedUpdateReplacesItsFailedAttempt()
+    {
+        Desk desk;
+        ActionPlan update = FakeAction::safe();
+        update.verb = Verb{VerbKind::UpdateNodes, SampleCluster::node(1)};
+        desk.runAndCloseSheet(update)->end(OutcomeKind::Failed, 0);
+        QVERIFY(desk.unresolved()->isVisible());
+        update.verb->node = SampleCluster::node(2);
+        FakeAction::Feed *feed = desk.runAndCloseSheet(update);
+        QVERIFY(!desk.unresolved()->isVisible());
+        feed->end(OutcomeKind::Done);
+        QVERIFY(!desk.unresolved()->isVisible());
+    }
+
     void additionalProblemsAreListedInAMenu()
     {
         Desk desk;
