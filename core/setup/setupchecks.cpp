@@ -7,6 +7,7 @@
 #include "core/base/whendone.h"
 #include "core/setup/setuphistory.h"
 #include "core/setup/surveyscript.h"
+#include "core/stack/pve/clustertasks.h"
 
 #include <algorithm>
 
@@ -29,6 +30,13 @@ void SetupChecks::resetStages(const Platform &platform)
             m_stages << StageStatus{.stage = &stage,
                                     .report = {.summary = Message::tr("Not checked")}};
     }
+}
+
+bool SetupChecks::appliesTo(const ClusterSnapshot &snapshot) const
+{
+    if (m_spec && m_spec->isTraining() && isProxmoxVe4OrLater(snapshot))
+        return false;
+    return isSetupSupported(snapshot);
 }
 
 void SetupChecks::check()

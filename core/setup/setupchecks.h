@@ -30,6 +30,8 @@ public:
     ActionSource &source() const { return m_source; }
     // If this holds an error, no checks can run.
     const Expected<SetupSpec> &spec() const { return m_spec; }
+    // False until a node has been read, and on a training cluster that does not simulate setup.
+    bool appliesTo(const ClusterSnapshot &snapshot) const;
     // Surveys all machines in parallel. The result of a check that is still running is dropped.
     void check();
     void checkWatcher(); // checks only the watcher, which is much cheaper

@@ -110,7 +110,7 @@ void OpenSessions::addSetup(OpenSession &open)
     m_window.setSetupChecks(session->profile().name, *checks);
     const auto checkFirst = [session, checks] {
         if (!checks->state() && !checks->isChecking() && session->settled()
-            && Core::isSetupSupported(*session->store().current()))
+            && checks->appliesTo(*session->store().current()))
             checks->check();
     };
     connect(&session->store(), &Core::SnapshotStore::published, checks, checkFirst);

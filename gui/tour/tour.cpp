@@ -168,9 +168,9 @@ void Tour::addWindowSteps()
     addWindow(QStringLiteral("welcome"), [this] { m_window.setCurrentCluster({}); });
     if (m_cluster.isEmpty())
         return;
-    const ClusterView &view = m_window.clusters().current()->view;
+    const OpenCluster &cluster = *m_window.clusters().current();
     for (const Panel &page : Panel::all()) {
-        if (!page.appliesTo(view))
+        if (!page.appliesTo(cluster.view) || (page.isSetup() && !cluster.setup()))
             continue;
         addWindow(page.id, [this, panel = page.id] {
             m_window.setCurrentCluster(m_cluster);
@@ -181,7 +181,7 @@ void Tour::addWindowSteps()
         });
     }
     addConfigurationSteps();
-    if (!view.replication.isEmpty())
+    if (!cluster.view.replication.isEmpty())
         addDrbdSteps();
     addWindow(QStringLiteral("whatif"), [this] {
         m_window.showPanel(MainWindow::panelIds().first());

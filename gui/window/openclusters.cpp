@@ -3,7 +3,7 @@
 #include "gui/window/openclusters.h"
 
 #include "core/incidents/incidentstore.h"
-#include "core/setup/stages.h"
+#include "core/setup/setupchecks.h"
 
 #include <algorithm>
 
@@ -11,7 +11,8 @@ namespace Gui
 {
 Core::SetupChecks *OpenCluster::setup() const
 {
-    return view.snapshot && Core::isSetupSupported(*view.snapshot) ? setupChecks : nullptr;
+    return view.snapshot && setupChecks && setupChecks->appliesTo(*view.snapshot) ? setupChecks
+                                                                                  : nullptr;
 }
 
 void OpenClusters::add(const QString &name, ClusterSource &source)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/setupchecks.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/exercisepanel.h"
 #include "gui/training/training.h"
@@ -9,6 +10,7 @@
 #include "gui/window/welcomepage.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
+#include "tests/setupsample.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
 
@@ -202,6 +204,20 @@ private slots:
                 events << step.event.join(u' ');
         }
         QCOMPARE(events, (QStringList{u"cut lan"_s, u"cut sync"_s}));
+    }
+
+    void setupIsNotOffered()
+    {
+        Core::ClusterSnapshot snapshot = Testing::PvePair().snapshot();
+        snapshot.machines.first().providers << SetupSample::snapshot().machines.first().providers;
+        FakeAction::Source actions;
+        Core::ClusterProfile profile = SetupSample::profile();
+        QVERIFY(Core::SetupChecks(profile, actions).appliesTo(snapshot));
+        for (Core::ProfileMachine &machine : profile.machines)
+            machine.rootPrefix = u"/lab/nodes/"_s + machine.name.text();
+        const Core::SetupChecks training(profile, actions);
+        QVERIFY(!training.appliesTo(snapshot));
+        QVERIFY(training.appliesTo(SetupSample::snapshot()));
     }
 
     void aDrillHasAPlanAsOnARealCluster()
