@@ -13313,6 +13313,7 @@
     </message>
     <message>
         <source>the device for %2 could not be checked on %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>le périphérique de %2 n’a pas pu être vérifié sur %1</translation>
     </message>
     <message>
@@ -20485,6 +20486,7 @@
     </message>
     <message>
         <source>%1. The old node may hold newer writes until replication erases them. To pause a job: pvesr disable JOB</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1. L’ancien nœud peut détenir des écritures plus récentes, jusqu’à ce que la réplication les efface. Pour suspendre une tâche&#xa0;: pvesr disable JOB</translation>
     </message>
     <message>
@@ -20669,6 +20671,7 @@
     </message>
     <message>
         <source>bridge %1 exists only on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>le pont %1 n’existe que sur %2</translation>
     </message>
     <message>
@@ -21005,15 +21008,15 @@
     </message>
     <message>
         <source>Fault during the drill: %1</source>
-        <translation>Panne pendant le test : %1</translation>
+        <translation>Panne pendant le test&#xa0;: %1</translation>
     </message>
     <message>
         <source>The record of this job could not be updated on the nodes: %1</source>
-        <translation>Impossible de mettre à jour le suivi de cette opération sur les nœuds : %1</translation>
+        <translation>Impossible de mettre à jour le suivi de cette opération sur les nœuds&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1: %3 may be partly upgraded. %2</source>
-        <translation>%1 : %3 n’est peut-être que partiellement mis à jour. %2</translation>
+        <translation>%1&#xa0;: %3 n’est peut-être que partiellement mis à jour. %2</translation>
     </message>
     <message>
         <source>An action is running on a cluster</source>
@@ -21053,19 +21056,19 @@
     </message>
     <message>
         <source>%1. This has lasted for more than four hours: end it, or accept the problem</source>
-        <translation>%1. Cela dure depuis plus de quatre heures : mettez-y fin, ou acceptez le problème</translation>
+        <translation>%1. Cela dure depuis plus de quatre heures&#xa0;: mettez-y fin, ou acceptez le problème</translation>
     </message>
     <message>
         <source>%1 is still offline, and this action did not complete: %2</source>
-        <translation>%1 est toujours hors ligne, et cette action n’a pas abouti : %2</translation>
+        <translation>%1 est toujours hors ligne, et cette action n’a pas abouti&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1. Not seen running: %2</source>
-        <translation>%1. Aucune exécution constatée : %2</translation>
+        <translation>%1. Aucune exécution constatée&#xa0;: %2</translation>
     </message>
     <message>
         <source>Finish the job with the release that started it, or delete the record with “%1”</source>
-        <translation>Terminez l’opération avec la version qui l’a lancée, ou supprimez son suivi avec « %1 »</translation>
+        <translation>Terminez l’opération avec la version qui l’a lancée, ou supprimez son suivi avec «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>A power failure was reported. All guests and both nodes are being shut down</source>
@@ -21101,7 +21104,7 @@
     </message>
     <message>
         <source>Resume or abandon the job from the Problems page, or run “%1”</source>
-        <translation>Reprenez ou abandonnez l’opération depuis la page Problèmes, ou lancez « %1 »</translation>
+        <translation>Reprenez ou abandonnez l’opération depuis la page Problèmes, ou lancez «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>Job record unreadable on %1</source>
@@ -21125,7 +21128,7 @@
     </message>
     <message>
         <source>Run by %1 since %2, step %3 of %4: %5</source>
-        <translation>Lancée par %1 le %2, étape %3 sur %4 : %5</translation>
+        <translation>Lancée par %1 le %2, étape %3 sur %4&#xa0;: %5</translation>
     </message>
     <message>
         <source>No console is running this job</source>
@@ -21133,7 +21136,7 @@
     </message>
     <message>
         <source>Stopped at “%1”</source>
-        <translation>Interrompue à l’étape « %1 »</translation>
+        <translation>Interrompue à l’étape «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>%1. Started by %2 on %3</source>
@@ -21141,7 +21144,7 @@
     </message>
     <message>
         <source>In progress: %1. %2</source>
-        <translation>Opération en cours : %1. %2</translation>
+        <translation>Opération en cours&#xa0;: %1. %2</translation>
     </message>
     <message>
         <source>Restart the repair or finish it with the same options.</source>
@@ -21177,19 +21180,19 @@
     </message>
     <message>
         <source>Both nodes are back in service. The drill has no result, so run it again to test the failover</source>
-        <translation>Les deux nœuds sont de nouveau en service. Le test n’a pas donné de résultat : relancez-le pour vérifier la bascule</translation>
+        <translation>Les deux nœuds sont de nouveau en service. Le test n’a pas donné de résultat&#xa0;: relancez-le pour vérifier la bascule</translation>
     </message>
     <message>
         <source>Resume the job “%1”</source>
-        <translation>Reprendre l’opération « %1 »</translation>
+        <translation>Reprendre l’opération «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>Run “%1” again to resume this job</source>
-        <translation>Relancez « %1 » pour reprendre cette opération</translation>
+        <translation>Relancez «&#xa0;%1&#xa0;» pour reprendre cette opération</translation>
     </message>
     <message>
         <source>Abandon the job “%1”</source>
-        <translation>Abandonner l’opération « %1 »</translation>
+        <translation>Abandonner l’opération «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>A repair cannot be abandoned, because its record keeps guests from starting on old data. Finish it instead</source>
@@ -21209,7 +21212,7 @@
     </message>
     <message>
         <source>Target %1 refused the login: %2. To avoid locking the account, the next attempt is in %3, or when the watcher restarts.</source>
-        <translation>La destination %1 a refusé l’authentification : %2. Pour ne pas verrouiller le compte, le prochain essai aura lieu dans %3, ou au redémarrage du service.</translation>
+        <translation>La destination %1 a refusé l’authentification&#xa0;: %2. Pour ne pas verrouiller le compte, le prochain essai aura lieu dans %3, ou au redémarrage du service.</translation>
     </message>
     <message>
         <source>the server refused the login or its method</source>
@@ -21225,7 +21228,7 @@
     </message>
     <message>
         <source>the OAuth token request failed: %1</source>
-        <translation>la demande de jeton OAuth a échoué : %1</translation>
+        <translation>la demande de jeton OAuth a échoué&#xa0;: %1</translation>
     </message>
     <message>
         <source>the reply has no valid bearer token</source>
@@ -21262,6 +21265,298 @@
     <message>
         <source>An https URL is required.</source>
         <translation>Une URL https est requise.</translation>
+    </message>
+    <message>
+        <source>The quorum server %1 is a cluster member, which this test cannot disconnect. To test its loss, reboot it while both nodes are online</source>
+        <translation>Le serveur de quorum %1 est membre du cluster, et ce test ne peut pas le déconnecter. Pour tester sa perte, redémarrez-le pendant que les deux nœuds sont en ligne</translation>
+    </message>
+    <message>
+        <source>Replication: %1</source>
+        <translation>Réplication&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replicated volumes:</source>
+        <translation>Volumes répliqués&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>Volume</translation>
+    </message>
+    <message>
+        <source>Written since</source>
+        <translation>Écrit depuis</translation>
+    </message>
+    <message>
+        <source>Only on target</source>
+        <translation>Propre à la cible</translation>
+    </message>
+    <message>
+        <source>%1 lost the vote of %2</source>
+        <translation>%1 a perdu le vote de %2</translation>
+    </message>
+    <message>
+        <source>%1 regained the vote of %2</source>
+        <translation>%1 a retrouvé le vote de %2</translation>
+    </message>
+    <message>
+        <source>%1. The old node may hold newer writes until replication erases them. The problem “Newer writes at risk” gives the command that keeps them</source>
+        <translation>%1. L’ancien nœud peut détenir des écritures plus récentes, jusqu’à ce que la réplication les efface. Le problème «&#xa0;Écritures récentes menacées&#xa0;» indique la commande qui les conserve</translation>
+    </message>
+    <message>
+        <source>the profile lists three nodes. If one of them only provides a vote, set its “kind” to “quorumServer” in the profile&apos;s file, then reopen the cluster</source>
+        <translation>le profil déclare trois nœuds. Si l’un d’eux ne sert qu’à voter, donnez la valeur «&#xa0;quorumServer&#xa0;» à son champ «&#xa0;kind&#xa0;» dans le fichier du profil, puis rouvrez le cluster</translation>
+    </message>
+    <message>
+        <source>Replicate now, or wait for the next run</source>
+        <translation>Répliquez maintenant, ou attendez la prochaine réplication</translation>
+    </message>
+    <message>
+        <source>Copy any data that you need from the replica, then replicate. If the job finds no common snapshot, remove that volume from the target</source>
+        <translation>Copiez les données utiles du réplica, puis répliquez. Si la tâche ne trouve aucun snapshot commun, supprimez ce volume de la cible</translation>
+    </message>
+    <message>
+        <source>Unchecked setting of %1: %2</source>
+        <translation>Paramètre non vérifié de %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Binôme cannot check whether this setting works on %1</source>
+        <translation>Binôme ne peut pas vérifier que ce paramètre fonctionne sur %1</translation>
+    </message>
+    <message>
+        <source>Check it yourself, then accept this problem. Failover then counts the setting as checked</source>
+        <translation>Vérifiez-le vous-même, puis acceptez ce problème. Le verdict Bascule le comptera alors comme vérifié</translation>
+    </message>
+    <message>
+        <source>%1 would lose a device</source>
+        <translation>%1 perdrait un périphérique</translation>
+    </message>
+    <message>
+        <source>If the guest needs the device, connect one to each node</source>
+        <translation>Si la VM a besoin de ce périphérique, branchez-en un sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>Different %1 releases</source>
+        <translation>Versions de %1 différentes</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and %3 has %4. A migration to the older release can fail</source>
+        <translation>%1 est en %2, et %3 en %4. Une migration vers la version la plus ancienne peut échouer</translation>
+    </message>
+    <message>
+        <source>Update %1 to the release of its peer</source>
+        <translation>Mettez %1 à la même version que l’autre nœud</translation>
+    </message>
+    <message>
+        <source>it is on the quorum server %1, whose guests are not monitored</source>
+        <translation>elle se trouve sur le serveur de quorum %1, dont les VM ne sont pas surveillées</translation>
+    </message>
+    <message>
+        <source>Jobs not checked on %1</source>
+        <translation>Opérations non vérifiées sur %1</translation>
+    </message>
+    <message>
+        <source>%1. An unfinished job may go unnoticed</source>
+        <translation>%1. Une opération inachevée peut passer inaperçue</translation>
+    </message>
+    <message>
+        <source>Check /var/lib/binome and its file system on %1</source>
+        <translation>Vérifiez /var/lib/binome et son système de fichiers sur %1</translation>
+    </message>
+    <message>
+        <source>This login cannot read %1. An unfinished job may go unnoticed</source>
+        <translation>Ce compte ne peut pas lire %1. Une opération inachevée peut passer inaperçue</translation>
+    </message>
+    <message>
+        <source>Run “%1” as root on %2</source>
+        <translation>Lancez «&#xa0;%1&#xa0;» en tant que root sur %2</translation>
+    </message>
+    <message>
+        <source>Stop the whole cluster</source>
+        <translation>Arrêter tout le cluster</translation>
+    </message>
+    <message>
+        <source>%1 failed over to its replica on %3, and %2 holds %4 of newer writes. The next replication or migration to %2 erases them</source>
+        <translation>%1 a basculé sur son réplica de %3, et %2 détient %4 d’écritures plus récentes. La prochaine réplication ou migration vers %2 les effacera</translation>
+    </message>
+    <message>
+        <source>%1 holds newer writes, which the next replication erases</source>
+        <translation>%1 détient des écritures plus récentes, que la prochaine réplication effacera</translation>
+    </message>
+    <message>
+        <source>Replica behind: %1</source>
+        <translation>Réplica en retard&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replica diverged: %1</source>
+        <translation>Réplica divergent&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replica missing: %1</source>
+        <translation>Réplica absent&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%2 is missing on %1</source>
+        <translation>%2 est absent de %1</translation>
+    </message>
+    <message>
+        <source>%2 on %1 shares no replication snapshot with the original</source>
+        <translation>%2 sur %1 n’a aucun snapshot de réplication commun avec l’original</translation>
+    </message>
+    <message>
+        <source>%2 has not been read on %1 yet</source>
+        <translation>%2 n’a pas encore été lu sur %1</translation>
+    </message>
+    <message>
+        <source>%2 on %1 has writes that the original lacks</source>
+        <translation>%2 sur %1 contient des écritures absentes de l’original</translation>
+    </message>
+    <message>
+        <source>%2 on %1 lacks the last replication</source>
+        <translation>%2 sur %1 n’a pas la dernière réplication</translation>
+    </message>
+    <message>
+        <source>the volumes on %1 cannot be read</source>
+        <translation>les volumes de %1 sont illisibles</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>À jour</translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation>En retard</translation>
+    </message>
+    <message>
+        <source>Diverged</source>
+        <translation>Divergent</translation>
+    </message>
+    <message>
+        <source>Missing</source>
+        <translation>Absent</translation>
+    </message>
+    <message>
+        <source>the quorum server is the HA master, so HA pauses for about 2 minutes until a node replaces it</source>
+        <translation>le serveur de quorum est le maître HA&#xa0;: la HA s’interrompt environ 2 minutes, le temps qu’un nœud le remplace</translation>
+    </message>
+    <message>
+        <source>it starts on %1 without %2</source>
+        <translation>la VM démarre sur %1 sans %2</translation>
+    </message>
+    <message>
+        <source>its CPU type (%1) needs flags that %2 lacks: %3</source>
+        <translation>son type de CPU (%1) exige des drapeaux absents de %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>its machine version %1 is newer than QEMU %2 on %3</source>
+        <translation>sa version de machine %1 est plus récente que QEMU %2 sur %3</translation>
+    </message>
+    <message>
+        <source>%2 does not support its machine version %1</source>
+        <translation>%2 ne prend pas en charge sa version de machine %1</translation>
+    </message>
+    <message>
+        <source>it has %1 virtual CPUs, and %2 allows at most %3</source>
+        <translation>la VM a %1 processeurs virtuels, et %2 en autorise au plus %3</translation>
+    </message>
+    <message>
+        <source>Prepare %1 for its update</source>
+        <translation>Préparer la mise à jour de %1</translation>
+    </message>
+    <message>
+        <source>A third node provides the vote</source>
+        <translation>Un troisième nœud fournit le vote</translation>
+    </message>
+    <message>
+        <source>If %2 starts and reaches only the quorum server, it will have quorum too and run the same guests as %1</source>
+        <translation>Si %2 démarre et ne joint que le serveur de quorum, il aura aussi le quorum et exécutera les mêmes VM que %1</translation>
+    </message>
+    <message>
+        <source>The quorum server %1 is not shut down. It has no quorum until a node returns</source>
+        <translation>Le serveur de quorum %1 n’est pas arrêté. Il reste sans quorum jusqu’au retour d’un nœud</translation>
+    </message>
+    <message>
+        <source>The HA guests that this job stopped will stay stopped until you start them</source>
+        <translation>Les VM en HA arrêtées par cette opération le resteront jusqu’à ce que vous les démarriez</translation>
+    </message>
+    <message>
+        <source>no backup is logged since %1, when one was due unless the job has changed (schedule: %2)</source>
+        <translation>aucune sauvegarde n’est journalisée depuis l’échéance du %1, mais la tâche a pu changer depuis (planification&#xa0;: %2)</translation>
+    </message>
+    <message>
+        <source>No recent backup of %1</source>
+        <translation>Aucune sauvegarde récente de %1</translation>
+    </message>
+    <message>
+        <source>Backup job overdue on %1</source>
+        <translation>Tâche de sauvegarde en retard sur %1</translation>
+    </message>
+    <message>
+        <source>No recent backup on %1</source>
+        <translation>Aucune sauvegarde récente sur %1</translation>
+    </message>
+    <message>
+        <source>%2 has an older QEMU than %3. The live migration of %1 fails if the VM was started with the newer one</source>
+        <translation>%2 a un QEMU plus ancien que %3. La migration à chaud de %1 échoue si la VM a démarré avec le plus récent</translation>
+    </message>
+    <message>
+        <source>%1. This action erases them</source>
+        <translation>%1. Cette action les efface</translation>
+    </message>
+    <message>
+        <source>%1. Replication overwrites that volume, or fails until it is removed</source>
+        <translation>%1. La réplication écrase ce volume, ou échoue tant qu’il n’est pas supprimé</translation>
+    </message>
+    <message>
+        <source>Move guests to another node</source>
+        <translation>Déplacer des VM vers un autre nœud</translation>
+    </message>
+    <message>
+        <source>This action requires a target node, because %1</source>
+        <translation>Cette action exige un nœud de destination, car %1</translation>
+    </message>
+    <message>
+        <source>no strict HA rule keeps it off the quorum server</source>
+        <translation>aucune règle HA stricte ne lui interdit le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>HA may move these guests to the quorum server: %1. %2</source>
+        <translation>La HA peut déplacer ces VM vers le serveur de quorum&#xa0;: %1. %2</translation>
+    </message>
+    <message>
+        <source>This action requires exactly two nodes, but %1</source>
+        <translation>Cette action exige exactement deux nœuds, mais %1</translation>
+    </message>
+    <message>
+        <source>The HA rule or group %1 was modified. Restrict it to %2 again, without priorities</source>
+        <translation>La règle ou le groupe HA %1 a été modifié. Restreignez-le de nouveau à %2, sans priorités</translation>
+    </message>
+    <message>
+        <source>Keep %1 off the quorum server</source>
+        <translation>Interdire le serveur de quorum à %1</translation>
+    </message>
+    <message>
+        <source>no strict HA rule keeps these guests off the quorum server: %1</source>
+        <translation>aucune règle HA stricte n’exclut le serveur de quorum pour ces VM&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>HA ignores the rule %1, because it conflicts with another rule. Correct the conflict that “ha-manager rules config” reports</source>
+        <translation>La HA ignore la règle %1, car elle en contredit une autre. Corrigez le conflit signalé par «&#xa0;ha-manager rules config&#xa0;»</translation>
+    </message>
+    <message>
+        <source>On Proxmox VE 9, run “%1”. On earlier releases, run “%2”</source>
+        <translation>Sur Proxmox VE 9, lancez «&#xa0;%1&#xa0;». Sur les versions antérieures, lancez «&#xa0;%2&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Run “%1” on a node</source>
+        <translation>Lancez «&#xa0;%1&#xa0;» sur un nœud</translation>
+    </message>
+    <message>
+        <source>HA may place guests on %1</source>
+        <translation>La HA peut placer des VM sur %1</translation>
+    </message>
+    <message>
+        <source>On %1, these guests would start from their replicas, and lose the changes since the last replication: %2</source>
+        <translation>Sur %1, ces invités démarreraient depuis leur réplica et perdraient les modifications faites depuis la dernière réplication : %2</translation>
     </message>
 </context>
 <context>
@@ -21930,6 +22225,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Binôme is already running. Switching to its window.</source>
         <translation>Binôme est déjà lancé. Sa fenêtre passe au premier plan.</translation>
+    </message>
+    <message>
+        <source>Only one training cluster can run at a time. Close %1 from the Cluster menu, then try again.</source>
+        <translation>Un seul cluster d’entraînement peut fonctionner à la fois. Fermez %1 depuis le menu Cluster, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>The training cluster has the same name as %1. Close that cluster, then try again.</source>
+        <translation>Le cluster d’entraînement porte le même nom que %1. Fermez ce cluster, puis réessayez.</translation>
     </message>
 </context>
 <context>
@@ -23982,6 +24285,158 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>node1 was reset and is booting, but cannot join the cluster without its network. On the “Overview” page, click “Reconnect” on the cluster link.</source>
         <translation>node1 a été réinitialisé et démarre, mais ne peut pas rejoindre le cluster sans réseau. Sur la page «&#xa0;Vue d’ensemble&#xa0;», cliquez sur «&#xa0;Rétablir&#xa0;» à côté du lien du cluster.</translation>
     </message>
+    <message>
+        <source>Both nodes are in service</source>
+        <translation>Les deux nœuds sont en service</translation>
+    </message>
+    <message>
+        <source>All HA guests are running</source>
+        <translation>Toutes les VM en HA sont en marche</translation>
+    </message>
+    <message>
+        <source>Protect a guest</source>
+        <translation>Protéger une VM</translation>
+    </message>
+    <message>
+        <source>Guest 104 (accounting) has its disk on one node only, and would stay down if that node failed. Make it restart on the other node automatically.</source>
+        <translation>Le disque de la VM 104 (accounting) n’existe que sur un nœud&#xa0;: si celui-ci tombe en panne, elle reste arrêtée. Faites en sorte qu’elle redémarre automatiquement sur l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>A failover needs a replica of each disk on the other node, and HA to start the guest there. The “Failover” page shows which guests would stay down.</source>
+        <translation>Une bascule exige un réplica de chaque disque sur l’autre nœud, et la HA pour y démarrer la VM. La page «&#xa0;Bascule&#xa0;» indique les VM qui resteraient arrêtées.</translation>
+    </message>
+    <message>
+        <source>On the “Guests” page, select 104 and click “Protect…”. Review the plan, then confirm it.</source>
+        <translation>Sur la page «&#xa0;VM&#xa0;», sélectionnez 104 et cliquez sur «&#xa0;Protéger…&#xa0;». Relisez le plan, puis confirmez-le.</translation>
+    </message>
+    <message>
+        <source>That solves the exercise. To do the same by hand, create the replication job first.</source>
+        <translation>L’exercice est alors résolu. Pour faire de même à la main, créez d’abord la tâche de réplication.</translation>
+    </message>
+    <message>
+        <source>When the first replication has finished, put the guest under HA.</source>
+        <translation>Une fois la première réplication terminée, placez la VM en HA.</translation>
+    </message>
+    <message>
+        <source>Guest 104 has a replica</source>
+        <translation>La VM 104 a un réplica</translation>
+    </message>
+    <message>
+        <source>Guest 104 is running under HA</source>
+        <translation>La VM 104 est en marche, en HA</translation>
+    </message>
+    <message>
+        <source>Binôme shows guest 104 under HA</source>
+        <translation>Binôme affiche la VM 104 en HA</translation>
+    </message>
+    <message>
+        <source>Guest 104 is already under HA. Remove its protection first.</source>
+        <translation>La VM 104 est déjà en HA. Retirez d’abord sa protection.</translation>
+    </message>
+    <message>
+        <source>Update both nodes</source>
+        <translation>Mettre à jour les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Both nodes have pending updates, including a kernel. Install them and reboot one node at a time, while the other node runs the guests.</source>
+        <translation>Des mises à jour, dont un noyau, sont en attente sur les deux nœuds. Installez-les et redémarrez un nœud à la fois, pendant que l’autre héberge les VM.</translation>
+    </message>
+    <message>
+        <source>On the “Overview” page, right-click node1 and choose “Whole cluster”, then “Update both nodes, starting with this one”.</source>
+        <translation>Sur la page «&#xa0;Vue d’ensemble&#xa0;», faites un clic droit sur node1 et choisissez «&#xa0;Tout le cluster&#xa0;», puis «&#xa0;Mettre à jour les deux nœuds, celui-ci d’abord&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Read the predicted outage before you confirm. VMs migrate live, but containers restart at each move. Container 203 has a bind mount, so it stays down while its node is updated.</source>
+        <translation>Lisez l’interruption prévue avant de confirmer. Les VM migrent à chaud, mais les conteneurs redémarrent à chaque déplacement. Le conteneur 203 monte un dossier de l’hôte&#xa0;: il reste arrêté pendant la mise à jour de son nœud.</translation>
+    </message>
+    <message>
+        <source>If the update is cancelled or fails, click “Resume…” on the “Problems” page.</source>
+        <translation>Si la mise à jour est annulée ou échoue, cliquez sur «&#xa0;Reprendre…&#xa0;» sur la page «&#xa0;Problèmes&#xa0;».</translation>
+    </message>
+    <message>
+        <source>node1 is up to date</source>
+        <translation>node1 est à jour</translation>
+    </message>
+    <message>
+        <source>node2 is up to date</source>
+        <translation>node2 est à jour</translation>
+    </message>
+    <message>
+        <source>The update has finished</source>
+        <translation>La mise à jour est terminée</translation>
+    </message>
+    <message>
+        <source>Both nodes are already up to date. Restart the training cluster to repeat this exercise.</source>
+        <translation>Les deux nœuds sont déjà à jour. Relancez le cluster d’entraînement pour refaire cet exercice.</translation>
+    </message>
+    <message>
+        <source>node2 keeps quorum with the vote of the quorum server. It waits two to three minutes, until the watchdog must have reset node1, then starts the HA guests.</source>
+        <translation>node2 garde le quorum grâce à la voix du serveur de quorum. Il attend deux à trois minutes, le temps que le watchdog ait forcément réinitialisé node1, puis démarre les VM en HA.</translation>
+    </message>
+    <message>
+        <source>The “Guests” page shows where each guest runs. Guests outside HA stay down until node1 is back.</source>
+        <translation>La page «&#xa0;VM&#xa0;» indique où s’exécute chaque VM. Les VM hors HA restent arrêtées jusqu’au retour de node1.</translation>
+    </message>
+    <message>
+        <source>When the HA guests are running on node2, click “Plug in” on node1 on the “Overview” page.</source>
+        <translation>Une fois les VM en HA démarrées sur node2, cliquez sur «&#xa0;Rebrancher&#xa0;» sur node1, dans la page «&#xa0;Vue d’ensemble&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Replication now runs from node2 to node1. A job that failed is retried after five minutes or more. To run it sooner, select it on the “Replication” page and click “Replicate now…”.</source>
+        <translation>La réplication va désormais de node2 vers node1. Une tâche en échec est relancée après cinq minutes au moins. Pour ne pas attendre, sélectionnez-la sur la page «&#xa0;Réplication&#xa0;» et cliquez sur «&#xa0;Répliquer maintenant…&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Survive a node failure</source>
+        <translation>Surmonter la panne d’un nœud</translation>
+    </message>
+    <message>
+        <source>node1 loses power. Watch its HA guests restart on node2 (about three minutes). Then bring node1 back, and make sure that every HA guest is replicated again.</source>
+        <translation>node1 perd son alimentation. Observez le redémarrage de ses VM en HA sur node2 (environ trois minutes). Remettez ensuite node1 en service, et vérifiez que chaque VM en HA est de nouveau répliquée.</translation>
+    </message>
+    <message>
+        <source>The HA guests restarted on node2</source>
+        <translation>Les VM en HA ont redémarré sur node2</translation>
+    </message>
+    <message>
+        <source>All HA guests are replicated</source>
+        <translation>Toutes les VM en HA sont répliquées</translation>
+    </message>
+    <message>
+        <source>The Data status is green</source>
+        <translation>L’état Données est vert</translation>
+    </message>
+    <message>
+        <source>What happens to the data that guest 100 wrote after its last replication?</source>
+        <translation>Que deviennent les données écrites par la VM 100 depuis sa dernière réplication&#xa0;?</translation>
+    </message>
+    <message>
+        <source>It is already on node2</source>
+        <translation>Elles sont déjà sur node2</translation>
+    </message>
+    <message>
+        <source>ZFS replication is asynchronous: node2 has only the last snapshot that it received.</source>
+        <translation>La réplication ZFS est asynchrone&#xa0;: node2 ne possède que le dernier instantané reçu.</translation>
+    </message>
+    <message>
+        <source>It is lost</source>
+        <translation>Elles sont perdues</translation>
+    </message>
+    <message>
+        <source>The guest restarts from its replica, and the next replication overwrites the disk on node1.</source>
+        <translation>La VM redémarre sur son réplica, et la réplication suivante écrase le disque de node1.</translation>
+    </message>
+    <message>
+        <source>It is merged when node1 is back</source>
+        <translation>Elles sont fusionnées au retour de node1</translation>
+    </message>
+    <message>
+        <source>Disks cannot be merged. Replication rolls node1 back to the last common snapshot.</source>
+        <translation>Des disques ne peuvent pas être fusionnés. La réplication ramène node1 au dernier instantané commun.</translation>
+    </message>
+    <message>
+        <source>Guest 100 must be running on node1. Migrate it first.</source>
+        <translation>La VM 100 doit être en marche sur node1. Migrez-la d’abord.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ExercisePanel</name>
@@ -24063,6 +24518,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>From a shell:</source>
         <translation>En ligne de commande&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Start the exercise</source>
+        <translation>Commencer l’exercice</translation>
     </message>
 </context>
 <context>
@@ -26604,8 +27063,8 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <translation>Afficher la version.</translation>
     </message>
     <message>
-        <source>Open the training cluster. With the argument &quot;proxmox&quot; or &quot;pacemaker&quot;, play a recording of such a cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
-        <translation>Ouvrir le cluster d’entraînement. Avec l’argument «&#xa0;proxmox&#xa0;» ou «&#xa0;pacemaker&#xa0;», rejouer l’enregistrement d’un tel cluster. Avec «&#xa0;setup&#xa0;», ouvrir un cluster d’entraînement à installer.</translation>
+        <source>Open the Proxmox VE 3 training cluster. With the argument &quot;office&quot;, open the Proxmox VE 9 one. With &quot;proxmox&quot; or &quot;pacemaker&quot;, play a recording of such a cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
+        <translation>Ouvrir le cluster d’entraînement Proxmox VE 3. Avec l’argument «&#xa0;office&#xa0;», ouvrir celui sous Proxmox VE 9. Avec «&#xa0;proxmox&#xa0;» ou «&#xa0;pacemaker&#xa0;», rejouer l’enregistrement d’un tel cluster. Avec «&#xa0;setup&#xa0;», ouvrir un cluster d’entraînement à installer.</translation>
     </message>
 </context>
 <context>
@@ -27682,6 +28141,18 @@ They cannot be read while a pool is suspended or its node is unreachable.</sourc
         <translation>Aucun disque n’est signalé.
 Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est injoignable.</translation>
     </message>
+    <message>
+        <source>Volumes</source>
+        <translation>Volumes</translation>
+    </message>
+    <message>
+        <source>Replicated volumes</source>
+        <translation>Volumes répliqués</translation>
+    </message>
+    <message>
+        <source>No node reports a replicated volume.</source>
+        <translation>Aucun nœud ne signale de volume répliqué.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ResourceButtons</name>
@@ -27979,8 +28450,8 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
         <translation>Non vérifié&#xa0;: les données sont trop anciennes</translation>
     </message>
     <message>
-        <source>Network and devices</source>
-        <translation>Réseau et périphériques</translation>
+        <source>Network and hardware</source>
+        <translation>Réseau et matériel</translation>
     </message>
 </context>
 <context>
@@ -29162,6 +29633,10 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <source>Another training cluster is already running. Close its window or run “binome-lab down”, then try again.</source>
         <translation>Un autre cluster d’entraînement est déjà en cours d’exécution. Fermez sa fenêtre ou lancez «&#xa0;binome-lab down&#xa0;», puis réessayez.</translation>
     </message>
+    <message>
+        <source>This training cluster requires Linux and binome-lab, so a recording of Proxmox VE 9 plays instead.</source>
+        <translation>Ce cluster d’entraînement nécessite Linux et binome-lab. Un enregistrement de Proxmox VE 9 est lu à la place.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::TrainingFaults</name>
@@ -29697,6 +30172,33 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     </message>
 </context>
 <context>
+    <name>Gui::VolumeModel</name>
+    <message>
+        <source>Volume</source>
+        <translation>Volume</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Cible</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Âge</translation>
+    </message>
+    <message>
+        <source>Written since</source>
+        <translation>Écrit depuis</translation>
+    </message>
+    <message>
+        <source>Only on target</source>
+        <translation>Propre à la cible</translation>
+    </message>
+</context>
+<context>
     <name>Gui::WelcomePage</name>
     <message>
         <source>Welcome to Binôme</source>
@@ -29705,10 +30207,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Is the service up? Is the data in sync? Would failover work?</source>
         <translation>Le service est-il disponible&#xa0;? Les données sont-elles synchronisées&#xa0;? La bascule fonctionnerait-elle&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Open the training cluster</source>
-        <translation>Ouvrir le cluster d’entraînement</translation>
     </message>
     <message>
         <source>Enter the address of one node. Binôme discovers the rest of the cluster and shows the result before connecting to the other machines.</source>
@@ -29731,10 +30229,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <translation>Retirer…</translation>
     </message>
     <message>
-        <source>Two simulated nodes and a quorum server on this computer. Cut a link or power off a node to see how the cluster reacts, at no risk.</source>
-        <translation>Deux nœuds et un serveur de quorum simulés sur ce poste. Coupez un lien ou une alimentation pour observer sans risque la réaction du cluster.</translation>
-    </message>
-    <message>
         <source>Add an existing cluster…</source>
         <translation>Ajouter un cluster existant…</translation>
     </message>
@@ -29745,6 +30239,22 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Build a cluster on Debian or Proxmox VE, stage by stage, up to a measured failover.</source>
         <translation>Construisez un cluster sous Debian ou Proxmox VE, phase par phase, jusqu’à une bascule mesurée.</translation>
+    </message>
+    <message>
+        <source>Train on Proxmox VE 9</source>
+        <translation>S’entraîner sur Proxmox VE 9</translation>
+    </message>
+    <message>
+        <source>A cluster with ZFS replication, simulated on this computer. Protect a guest, update both nodes and survive a node failure, at no risk.</source>
+        <translation>Un cluster avec réplication ZFS, simulé sur ce poste. Protégez une VM, mettez à jour les nœuds et surmontez une panne, sans risque.</translation>
+    </message>
+    <message>
+        <source>Train on Proxmox VE 3</source>
+        <translation>S’entraîner sur Proxmox VE 3</translation>
+    </message>
+    <message>
+        <source>A simulated cluster with DRBD and fencing. Cut a link, power off a node and repair a split brain.</source>
+        <translation>Un cluster simulé avec DRBD et fencing. Coupez un lien ou une alimentation, et réparez un split-brain.</translation>
     </message>
 </context>
 <context>
@@ -29863,10 +30373,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>&amp;Help</source>
         <translation>A&amp;ide</translation>
-    </message>
-    <message>
-        <source>Open the &amp;training cluster</source>
-        <translation>Ouvrir le cluster d’&amp;entraînement</translation>
     </message>
     <message>
         <source>&amp;Close this cluster</source>
@@ -30039,6 +30545,14 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Play the Pro&amp;xmox VE demo</source>
         <translation>Lire la démonstration Pro&amp;xmox VE</translation>
+    </message>
+    <message>
+        <source>Training cluster: Proxmox VE &amp;9</source>
+        <translation>Cluster d’entraînement&#xa0;: Proxmox VE &amp;9</translation>
+    </message>
+    <message>
+        <source>&amp;Training cluster: Proxmox VE 3</source>
+        <translation>Cluster d’&amp;entraînement&#xa0;: Proxmox VE 3</translation>
     </message>
 </context>
 <context>

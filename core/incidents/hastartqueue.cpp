@@ -16,6 +16,17 @@ bool reportsMissingNode(const IncidentCondition &condition)
     return family == IncidentFamily::Membership || family == IncidentFamily::Unreachable;
 }
 
+// Such a guest was not stopped by the loss of the node, so it does not wait for its return.
+bool isOnSurvivor(const GuestView *guest, const QList<IncidentCondition> &conditions)
+{
+    return guest && !guest->home.isEmpty()
+        && std::ranges::none_of(conditions, [guest](const IncidentCondition &condition) {
+               return reportsMissingNode(condition)
+                   && (condition.type != IncidentType::NodeFailure
+                       || condition.subject == guest->home.text());
+           });
+}
+
 // A guest in the failed state, or with a disk error, is not waiting.
 bool reportsUnstartedGuest(const IncidentCondition &condition)
 {
@@ -28,7 +39,8 @@ void HaStartQueue::update(const ClusterView &view, const QList<IncidentCondition
 {
     if (std::ranges::any_of(conditions, reportsMissingNode)) {
         m_nodeMissingAt = now;
-        m_seenRunning.clear();
+        m_seenRunning.removeIf(
+            [&](int id) { return !isOnSurvivor(guestOf(view, id), conditions); });
         m_waiting.clear();
         return;
     }

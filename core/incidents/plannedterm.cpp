@@ -4,12 +4,23 @@
 
 #include "core/model/facts/firstof.h"
 
+#include <algorithm>
+
 namespace Core
 {
 namespace
 {
 constexpr qint64 effectOutlastsCauseBy = 60; // seconds
+constexpr qint64 nodeReconnectsWithin = 30;
+
+bool isNodeMeantToBeDown(const QString &node, const QList<QDateTime> &times,
+                         const QList<JournalEntry> &actions)
+{
+    return std::ranges::any_of(times, [&](const QDateTime &time) {
+        return expectationOf(QStringLiteral("node.down:") + node, 0, time, actions).has_value();
+    });
 }
+} // namespace
 
 PlannedTerm::PlannedTerm(const IncidentCondition &first, const QDateTime &from) : m_from(from)
 {
@@ -41,12 +52,19 @@ PlannedTerm::Ruling PlannedTerm::judge(const IncidentCondition &condition,
     if (problem.explainedAt.isValid() && problem.explainedAt.secsTo(now) <= effectOutlastsCauseBy)
         return Ruling::Planned;
 
+    if (condition.isNodeDown != m_nodeDownSince.isValid())
+        m_nodeDownSince = condition.isNodeDown ? now : QDateTime();
     const QDateTime since = problem.since.isValid() ? problem.since : now;
     if (const auto expected = expectationOf(condition.problem, condition.guest, since, actions)) {
         problem.since = since;
         m_deadline = expected->until;
         m_action = expected->action->id;
         m_actionTitle = expected->action->title;
+        // Leaving the cluster does not explain that the machine, with its copy of the data, is
+        // gone.
+        if (condition.isNodeDown && m_nodeDownSince.secsTo(now) > nodeReconnectsWithin
+            && !isNodeMeantToBeDown(condition.subject, {since, m_nodeDownSince}, actions))
+            return Ruling::Unexpected;
         if (now < m_deadline)
             return Ruling::Planned;
         if (hasGoneWrong(*expected->action))

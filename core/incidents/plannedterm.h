@@ -38,6 +38,7 @@ private:
     };
 
     QDateTime m_from;
+    QDateTime m_nodeDownSince;
     QDateTime m_deadline;
     QHash<QString, Followed> m_problems; // by topic
     qint64 m_action = 0;

@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/replicationstatus.h"
+#include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
 
@@ -20,6 +21,14 @@ bool hasLeftCluster(const NodeName &node, const ClusterSnapshot &snapshot)
             const Member *member = firstWith(list.reported, &Member::name, node);
             return member && member->state != MemberState::Member;
         });
+}
+
+// HA also recovers the guests of a node that rejoins while it is being fenced.
+bool hasStayedOn(const NodeName &node, const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    const NodeName owner = guest.service ? guest.service->owner.value_or(guest.home) : guest.home;
+    return guest.home == node && owner == node
+        && !kindOf(snapshot).awaitsFencing(node, peerOf(snapshot, node), snapshot);
 }
 } // namespace
 
@@ -83,7 +92,7 @@ void ReplicaRestarts::observe(const ClusterView &view)
             down->replicaAt = std::max(
                 down->replicaAt,
                 replicaTimeOn(peerOf(snapshot, down->host), down.key(), down->host, snapshot));
-        } else if (guest && guest->home == down->host) {
+        } else if (guest && hasStayedOn(down->host, *guest, snapshot)) {
             down->replicaAt.reset(); // its node is back, and a migration would copy current data
         }
     }

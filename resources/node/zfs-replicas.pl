@@ -25,7 +25,13 @@ sub zfs {
  return @lines;
 }
 
-sub zfs_list { my @lines = zfs('list', '-Hp', @_); exit 1 if $?; return @lines }
+# Output in another format must not be taken for an empty pool.
+sub zfs_list {
+    my @lines = zfs('list', '-Hp', @_);
+    exit 1 if $?;
+    die "zfs list printed other columns than requested\n" if grep { tr/\t// != 1 } @lines;
+    return @lines;
+}
 
 # A migration hands over the job's state before the guest, so the guests are read first. Loading a
 # JSON parser would cost more than the rest of this program.

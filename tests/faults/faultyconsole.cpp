@@ -37,7 +37,7 @@ QString ActionResult::text() const
 bool warnsOfLoss(const QString &text)
 {
     static const QRegularExpression loss(QStringLiteral(
-        "from (its|their) replica|loses what it writes|newer (writes|data)|Data lost: yes"));
+        "from (its|their) replica|loses what it writes|newer (writes|data)|Data loss: "));
     return text.contains(loss);
 }
 

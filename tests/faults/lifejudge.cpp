@@ -14,6 +14,8 @@ namespace
 // The token of this cluster, or the lease of a killed console, expires after a minute.
 constexpr auto announcedWithin = 100s;
 
+constexpr auto volumesAreReadEvery = 60s;
+
 bool isAbout(const Watch::Alert &alert, const QString &trouble)
 {
     const QString name = trouble.section(u' ', 1);
@@ -41,6 +43,8 @@ bool covers(const Watch::Alert &alert, const QString &trouble)
         return alert.type == u"node-failure" || text.contains(u"link")
             || (text.contains(u"replica", Qt::CaseInsensitive)
                 && text.contains(trouble.section(u' ', 1)));
+    if (trouble == u"backup")
+        return text.contains(u"Backup") || alert.type == u"node-failure";
     if (trouble.startsWith(u"pool"))
         return text.contains(u"rpool") && text.contains(trouble.section(u' ', 1));
     if (trouble == u"link")
@@ -60,6 +64,8 @@ QStringList LifeJudge::check(const QStringList &troubles, Lab::Time now,
                              const QList<Watch::Alert> &alerts)
 {
     QStringList complaints;
+    if (troubles.contains(u"backup")) // an action can interrupt one, which must then be repeated
+        expectsSilence = false;
     for (const Watch::Alert &alert : alerts) {
         if (expectsSilence)
             complaints << u"an alert although all went as planned: "_s + alert.title;
@@ -75,7 +81,8 @@ QStringList LifeJudge::check(const QStringList &troubles, Lab::Time now,
         if (isAnnounced(trouble) || std::ranges::any_of(intended, isIntended))
             continue;
         const Lab::Time since = *m_unannouncedSince.insert(trouble, earlier.value(trouble, now));
-        if (now - since > announcedWithin)
+        if (now - since
+            > announcedWithin + (trouble.startsWith(u"replica") ? volumesAreReadEvery : 0s))
             complaints << u"not announced: "_s + trouble;
         for (const Watch::Alert &alert : alerts) {
             if (isAbout(alert, trouble))

@@ -31,8 +31,8 @@ QStringList repairsOfOfficeNode(const Lab::Node &node, const Office::State &stat
 {
     const Office::NodeState &local = state.node(node.id);
     QStringList events;
-    if (node.stage == Lab::Stage::Off)
-        events << u"boot NODE"_s;
+    if (node.stage == Lab::Stage::Off || node.hung)
+        events << u"power-cut NODE; boot NODE"_s;
     if (local.pool.mirror == Office::Mirror::Degraded)
         events << u"disk-replace NODE rpool"_s;
     if (node.running() && !local.memory.units.contains("pve-ha-lrm"))
@@ -59,6 +59,21 @@ QString repairOfGuest(const Office::GuestConfig &guest, const Office::State &sta
     if (state.shared.jobs.contains(guest.id) && !state.isReplicated(guest.id))
         return u"pvesr schedule-now %1-0"_s;
     return {};
+}
+
+QStringList erasedVolumesOf(int guest, const Office::State &state)
+{
+    QStringList volumes;
+    for (const std::string &name : state.shared.guests.at(guest).volumes()) {
+        const auto holdsAll = [&](const Office::NodeState &node) {
+            return node.pool.volumes.contains(name)
+                && (!state.acknowledged.contains(name)
+                    || node.pool.volumes.at(name).writes == state.acknowledged.at(name));
+        };
+        if (std::ranges::none_of(state.nodes, holdsAll))
+            volumes << QString::fromStdString(name);
+    }
+    return volumes;
 }
 
 bool hasLastBackupFailed(const Lab::Node &node)
@@ -131,6 +146,7 @@ std::string OfficeCluster::stateDigest()
         const Office::Memory &memory = host.memory();
         digest << isReachable(world(), host.id()) << memory.corosync.seesPeer
                << memory.corosync.hasVote << memory.units.size() << memory.guests.size()
+               << host.local().pool.volumes.size()
                << int(state().shared.manager.nodes.at(host.id())) << board().probeOutput(host.id());
     }
     for (const auto &[guest, service] : state().shared.manager.services)
@@ -152,20 +168,20 @@ std::set<int> OfficeCluster::runningGuests() const
 QStringList OfficeCluster::volumesWithLostWrites() const
 {
     QStringList volumes;
-    for (const auto &entry : state().acknowledged) {
-        const auto holdsAll = [&entry](const Office::NodeState &node) {
-            return node.pool.volumes.contains(entry.first)
-                && node.pool.volumes.at(entry.first).writes == entry.second;
-        };
-        if (std::ranges::none_of(state().nodes, holdsAll))
-            volumes << QString::fromStdString(entry.first);
-    }
+    for (const int guest : runningGuests())
+        volumes << erasedVolumesOf(guest, state());
     return volumes;
 }
 
+// Includes a guest that has failed over, but could not start.
 std::set<int> OfficeCluster::takeRolledBackGuests()
 {
-    return std::exchange(m_office.state().rolledBack, {});
+    std::set<int> guests = std::exchange(m_office.state().rolledBack, {});
+    for (const auto &[id, guest] : state().shared.guests) {
+        if (!erasedVolumesOf(id, state()).isEmpty())
+            guests.insert(id);
+    }
+    return guests;
 }
 
 QStringList OfficeCluster::troubles() const
@@ -182,6 +198,8 @@ QStringList OfficeCluster::troubles() const
             troubles << u"node %1"_s.arg(node.id);
         else if (state().node(node.id).pool.mirror == Office::Mirror::Degraded)
             troubles << u"pool node%1"_s.arg(node.id);
+        if (hasLastBackupFailed(node))
+            troubles << u"backup"_s;
     }
     if (!world().cut.empty() && state().nodesJoined.value)
         troubles << u"link"_s;

@@ -74,7 +74,8 @@ Lab::Answer OfficeScripts::type(const std::string &line) const
 
 Lab::Answer OfficeScripts::start(const Command &command)
 {
-    const Command typed = Testing::typed(command);
+    const Command typed
+        = Script{command}.has(u"guest-$guest-$key") ? Testing::typed(command) : command;
     if (typed.program.isEmpty())
         return {.exit = 75}; // a detached task is not found again
     if (typed.program == u"true" || typed.program == u"kill")
@@ -109,6 +110,14 @@ std::string OfficeScripts::takeoverEvidence(const Script &script)
 
 OfficeScripts::Outcome OfficeScripts::runQuery(const Script &script)
 {
+    if (script.has(u"corosync -v"))
+        return type("corosync -v");
+    if (script.has(u"corosync-cmapctl -g")) {
+        std::string values;
+        for (const std::string &key : script.from(1))
+            values += type("corosync-cmapctl -g " + key).out;
+        return printed(values);
+    }
     if (script.has(u"/proc/meminfo"))
         return printed(textOf("/proc/meminfo") + textOf("/proc/cpuinfo"));
     if (script.isShownAs(u"tail /var/log/pve/tasks"))

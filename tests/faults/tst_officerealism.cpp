@@ -107,6 +107,24 @@ QString shapeOf(const ZfsPoolReport &pool)
         states << disk.state;
     return states.join(u' ') + (pool.scan == ZfsScan::Resilvering ? u" resilvering"_s : QString());
 }
+
+// Whether the first disk of guest 101 exists on a node, shares its snapshots, and has changed
+// since.
+QString shapeOf(const ZfsVolumes &node, const ZfsVolumes &peer)
+{
+    const auto snapshotsOn = [](const ZfsVolumes &listing) {
+        return listing.volumes.value(listing.storages.value(0) + u"/vm-101-disk-0"_s);
+    };
+    QString shape = u"%1 unavailable, role %2"_s.arg(node.unavailableStorages.size())
+                        .arg(int(node.roles.value(101)));
+    const ReplicationSnapshots theirs = snapshotsOn(peer);
+    for (const ReplicationSnapshot &snapshot : snapshotsOn(node)) {
+        shape += firstWith(theirs, &ReplicationSnapshot::guid, snapshot.guid) ? u", shared"_s
+                                                                              : u", own"_s;
+        shape += snapshot.writtenSince == Bytes() ? u" unchanged"_s : u" changed"_s;
+    }
+    return shape;
+}
 } // namespace
 
 // Compares the Office cluster with recordings of Proxmox VE 9.2, and with output of OpenZFS 2.3.
@@ -162,6 +180,37 @@ private slots:
         const QList<qint64> theirs = real.timeline.times[u"n1"_s];
         for (const int change : {2, 3})
             QCOMPARE_LE(std::abs(ours[change] - ours[1] - theirs[change] + theirs[1]), 20);
+    }
+
+    void aCapturedReplicaIsReproduced_data()
+    {
+        QTest::addColumn<QString>("events");
+        const QString resumed = u"on node2 pvesr enable 101-0; wait 100; "_s;
+        QTest::newRow("failover") << QString();
+        QTest::newRow("current") << resumed;
+        QTest::newRow("missing") << QString(resumed + u"replica-destroy 101"_s);
+    }
+
+    void aCapturedReplicaIsReproduced()
+    {
+        QFETCH(const QString, events);
+        OfficeCluster cluster(1);
+        QCOMPARE(
+            cluster.play(
+                u"wait 20; on node1 pvesr disable 101-0; power-cut node1; wait 240; boot node1; wait 120; "_s
+                + events),
+            QString());
+        const auto real = [](int node) {
+            return parseZfsVolumes(captured(u"replicas-%1-pve%2"_s
+                                                .arg(QLatin1StringView(QTest::currentDataTag()))
+                                                .arg(node)))
+                .value();
+        };
+        const auto simulated = [&cluster](int node) {
+            return machineOf(*cluster.snapshot(), nodeName(node)).zfsVolumes.value.value();
+        };
+        QCOMPARE(shapeOf(simulated(1), simulated(2)), shapeOf(real(1), real(2)));
+        QCOMPARE(shapeOf(simulated(2), simulated(1)), shapeOf(real(2), real(1)));
     }
 
     void aCapturedPoolIsReproduced_data()

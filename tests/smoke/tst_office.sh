@@ -48,7 +48,7 @@ scene_replica()
 
     behaviour "no probe runs zfs on a suspended pool"
     lab 'do' pool-suspend node2
-    expect eventually 'rpool.*suspended' ctl problems
+    expect eventually 'Pool rpool unavailable on node2' ctl problems
     lab 'do' clear-faults node2
 }
 
@@ -57,7 +57,7 @@ scene_failure()
     behaviour "HA recovers the guests of a dead node, and another guest is taken over"
     lab power-off node2
     runs 103 node1
-    act ha take-over 105
+    act ha take-over 105 --confirm 105
     runs 105 node1
     act power node2 on
     runs 204 node2
@@ -67,16 +67,16 @@ scene_drills()
 {
     behaviour "each drill ends with both nodes in service"
     act node test-quorum-loss node1
-    act node test-power-loss node2
+    act node test-power-loss node2 --confirm node2
     is_healthy
-    act node test-network-loss node1
+    act node test-network-loss node1 --confirm node1
 }
 
 scene_update()
 {
     behaviour "both nodes run the new kernel after the update"
     act node refresh-packages node1
-    act node update-both node2
+    act node update-both node2 --confirm node2
     expect passes lab status --json
     expect printed '"upToDate":true.*"upToDate":true'
 }
@@ -84,7 +84,7 @@ scene_update()
 scene_stop()
 {
     behaviour "the guests return after a stop of the cluster"
-    act node stop-both node2
+    act node stop-both node2 --confirm node2
     act node cold-start node1
     runs 201 node2
 }

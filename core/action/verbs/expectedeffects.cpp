@@ -17,6 +17,8 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr std::chrono::seconds clusterSettlesWithin = 3min;
+// Proxmox VE waits five minutes after a replication to a node that was away.
+constexpr std::chrono::seconds failedJobIsRetriedWithin = 8min;
 constexpr std::chrono::seconds plannedRestartTakes = 5min; // unless a longer outage is predicted
 
 bool isSetupPlan(const ActionPlan &plan)
@@ -64,6 +66,10 @@ ExpectedEffects effectsOnNodes(const ActionPlan &plan)
         if (!takesNodeDown(change) || plan.job.kind == JobKind::Update)
             continue;
         effects << nodeAbsenceEffect(node.text(), endOfAbsence(change));
+        if (plan.verb
+            && (plan.verb->kind == VerbKind::Maintenance
+                || plan.verb->kind == VerbKind::LeaveCluster))
+            effects.last().codes.removeAll(u"node.down"_s);
         effects << ExpectedEffect{.codes = {u"quorum.lost"_s, u"node.unreachable"_s},
                                   .subjects = {node.text()},
                                   .limit = clusterSettlesWithin};
@@ -116,7 +122,8 @@ ExpectedEffects effectsOnGuests(const ActionPlan &plan, const ClusterSnapshot &s
                                   .end = terms.first,
                                   .limit = terms.second};
     if (!plan.changes.guests.isEmpty())
-        effects << ExpectedEffect{.codes = {u"failover.guest"_s, u"guest.unknown"_s, u"replica."_s},
+        effects << ExpectedEffect{.codes = {u"failover.guest"_s, u"guest.unknown"_s,
+                                            u"replica.unknown"_s, u"replica.first-run"_s},
                                   .guests = plan.changes.guests.keys()};
     return effects;
 }
@@ -131,7 +138,14 @@ ExpectedEffects settlingEffects(const ActionPlan &plan)
                                            u"io.suspended service.unknown guest.unknown "
                                            "corosync.thirdvote pve.services"_s.split(u' '),
                                   .limit = clusterSettlesWithin};
-        effects << ExpectedEffect{.codes = {u"replica."_s}};
+    }
+    if (std::ranges::any_of(plan.changes.nodes, takesNodeDown)
+        || plan.job.kind == JobKind::Update) {
+        const QStringList late
+            = u"replica.failing replica.overdue replica.unknown replica.behind replica.first-run"_s
+                  .split(u' ');
+        effects << ExpectedEffect{.codes = late}
+                << ExpectedEffect{.codes = late, .limit = failedJobIsRetriedWithin};
     }
     if (plan.verb
         && (entryOf(plan.verb->kind).traits.changesHaRules || !plan.verb->resource.isEmpty()))

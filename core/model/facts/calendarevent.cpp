@@ -125,13 +125,16 @@ bool CalendarEvent::readTime(const QString &text)
         fields.prepend(u"*"_s);
     if (fields.size() > 3 || (fields.size() == 3 && calendarValues(fields[2], 0, 59).isEmpty()))
         return false;
-    const QSet<int> minutes = calendarValues(fields[1], 0, 59);
-    m_times.clear();
-    for (const int hour : calendarValues(fields[0], 0, 23)) {
-        for (const int minute : minutes)
-            m_times << QTime(hour, minute);
+    QList<int> hours = calendarValues(fields[0], 0, 23).values();
+    QList<int> minutes = calendarValues(fields[1], 0, 59).values();
+    std::sort(hours.begin(), hours.end());
+    std::sort(minutes.begin(), minutes.end());
+    m_times.resize(hours.size() * minutes.size());
+    QTime *time = m_times.data();
+    for (const int hour : std::as_const(hours)) {
+        for (const int minute : std::as_const(minutes))
+            *time++ = QTime(hour, minute);
     }
-    std::sort(m_times.begin(), m_times.end());
     return !m_times.isEmpty();
 }
 

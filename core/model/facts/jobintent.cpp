@@ -35,9 +35,9 @@ QString JobIntent::jobId() const
 
 ExpectedEffect nodeAbsenceEffect(const QString &node, EffectEnd end)
 {
-    ExpectedEffect effect{
-        .codes = {u"node.lost"_s, u"node.silent"_s, u"node.poweredOff"_s, u"node.recovering"_s},
-        .end = end};
+    ExpectedEffect effect{.codes = {u"node.lost"_s, u"node.silent"_s, u"node.poweredOff"_s,
+                                    u"node.recovering"_s, u"node.down"_s},
+                          .end = end};
     if (!node.isEmpty())
         effect.subjects << node;
     if (end != EffectEnd::Lasting)

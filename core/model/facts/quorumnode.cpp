@@ -3,7 +3,6 @@
 #include "core/model/facts/quorumnode.h"
 
 #include "core/model/facts/firstof.h"
-#include "core/model/facts/freshfacts.h"
 
 #include <algorithm>
 
@@ -44,14 +43,6 @@ bool isQuorumNode(const NodeName &name, const ClusterSnapshot &snapshot)
 {
     const ConfiguredNode *third = quorumNodeOf(snapshot);
     return third && third->name == name;
-}
-
-bool isQuorumNodeHaMaster(const ClusterSnapshot &snapshot)
-{
-    return std::ranges::any_of(
-        reportsOfFact(snapshot, &Machine::pveHa), [&snapshot](const NodeFact<PveHaStatus> &node) {
-            return !node.reported.idle && isQuorumNode(node.reported.coordinator, snapshot);
-        });
 }
 
 std::optional<int> quorumServerVotesOf(const Machine &node, const ClusterSnapshot &snapshot)

@@ -11,8 +11,6 @@ namespace Core
 // The node of corosync.conf that the profile does not list as a node. Null if there is none.
 const ConfiguredNode *quorumNodeOf(const ClusterSnapshot &snapshot);
 bool isQuorumNode(const NodeName &name, const ClusterSnapshot &snapshot);
-// Whether the last status of the HA manager was written by the quorum node, which may be lost.
-bool isQuorumNodeHaMaster(const ClusterSnapshot &snapshot);
 
 // The votes that the node last counted from a quorum disk, a QDevice or a quorum node. Returns
 // nullopt if it reports none of them.

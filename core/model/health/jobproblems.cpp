@@ -8,6 +8,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
 #include "core/model/health/jobs.h"
+#include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
 
@@ -34,7 +35,8 @@ Problem jobProblem(ProblemKind kind, const Job &job, const ClusterSnapshot &snap
         if (firstWith(node.reported.records, &Job::id, job.id()))
             problem.evidence << node.evidence;
         else if (isListOfStoppedGuests(job))
-            problem.evidence << node.machine.pveHa.evidence;
+            problem.evidence
+                << kindOf(snapshot).unfinishedStopEvidence(node.machine).value_or(node.evidence);
     }
     return problem;
 }

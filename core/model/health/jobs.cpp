@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/savedcopies.h"
+#include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
 
@@ -28,11 +29,12 @@ void addNewestCopy(Jobs &jobs, const Job &copy, const std::function<QString(cons
 }
 
 // Without a report of the jobs, it is unknown whether the stop is still running.
-bool listsStoppedGuests(const Machine &node)
+bool listsStoppedGuests(const ClusterSnapshot &snapshot)
 {
-    const PveHaStatus *status = freshFact(node, node.pveHa);
-    return status && node.jobs.known() && reportsQuorum(node)
-        && countGuestsAwaitingStart(*status) > 0;
+    return std::ranges::any_of(snapshot.machines, [&snapshot](const Machine &node) {
+        return node.jobs.known() && reportsQuorum(node)
+            && kindOf(snapshot).unfinishedStopEvidence(node);
+    });
 }
 
 bool mayHaveStoppedGuests(const Job &job)
@@ -81,13 +83,6 @@ std::optional<Job> runningAction(const ClusterSnapshot &snapshot)
     return running ? std::optional(*running) : std::nullopt;
 }
 
-int countGuestsAwaitingStart(const PveHaStatus &status)
-{
-    return int(std::ranges::count_if(status.resources, [&status](const PveHaResource &resource) {
-        return resource.stopped && status.awaitingClusterStart.contains(resource.name);
-    }));
-}
-
 bool isListOfStoppedGuests(const Job &job)
 {
     return job.file == QLatin1StringView(stoppedGuestsFile);
@@ -99,7 +94,7 @@ Jobs jobsOf(const ClusterSnapshot &snapshot)
     const std::optional<Job> action = runningAction(snapshot);
     const bool isStopKnown = std::ranges::any_of(jobs, mayHaveStoppedGuests)
         || (action && mayHaveStoppedGuests(*action));
-    if (!isStopKnown && std::ranges::any_of(snapshot.machines, listsStoppedGuests))
+    if (!isStopKnown && listsStoppedGuests(snapshot))
         jobs << Job{.intent = {JobKind::ClusterStop},
                     .title = Message::tr("Stop the whole cluster"),
                     .file = QString::fromLatin1(stoppedGuestsFile)};

@@ -15,11 +15,8 @@ inline bool isUndescribed(const Job &action)
     return action.intent.run.isEmpty();
 }
 
-// The HA guests that a cluster stop has listed, and that are still in the requested state
-// "stopped".
-int countGuestsAwaitingStart(const PveHaStatus &status);
-// Whether that list is the job's only record: release 1.0 wrote no other, and no other survives a
-// reboot.
+// Whether the list of stopped guests is the job's only record: release 1.0 wrote no other, and no
+// other survives a reboot.
 bool isListOfStoppedGuests(const Job &job);
 
 Jobs jobsOf(const ClusterSnapshot &snapshot); // the running, unfinished and unreadable ones

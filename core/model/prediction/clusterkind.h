@@ -135,6 +135,13 @@ public:
     {
         return false;
     }
+    // Whether the quorum server, which may be lost, is the last known master of the HA manager.
+    virtual bool isQuorumServerHaMaster(const ClusterSnapshot &) const { return false; }
+    // The output in which the node lists guests that a cluster stop has left stopped, if any.
+    virtual std::optional<EvidenceRef> unfinishedStopEvidence(const Machine &) const
+    {
+        return std::nullopt;
+    }
     // The problems of the stack's resources other than guests, and a stop of the whole cluster.
     virtual Problems problems(const ClusterSnapshot &) const { return {}; }
     // The Ok Service verdict, extended to the stack's resources other than guests.

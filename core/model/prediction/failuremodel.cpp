@@ -214,7 +214,7 @@ void FailureModel::predictWithoutDisk(Prediction &prediction, bool apart) const
                     QT_TRANSLATE_NOOP("Core", "running, but unreachable without a network"));
         });
     }
-    if (!quorate.isEmpty() && isQuorumNodeHaMaster(m_snapshot))
+    if (!quorate.isEmpty() && m_kind.isQuorumServerHaMaster(m_snapshot))
         prediction.timeline << timelineEntry(
             VerdictState::Ok, "rule 19",
             QT_TRANSLATE_NOOP("Core",

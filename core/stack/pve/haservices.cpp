@@ -51,6 +51,14 @@ std::optional<PveHaNode> haNodeOf(const NodeName &node, const ClusterSnapshot &s
     return found ? std::optional(*found) : std::nullopt;
 }
 
+bool isQuorumNodeHaMaster(const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(
+        reportsOfFact(snapshot, &Machine::pveHa), [&snapshot](const NodeFact<PveHaStatus> &node) {
+            return !node.reported.idle && isQuorumNode(node.reported.coordinator, snapshot);
+        });
+}
+
 bool isInHaMaintenance(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const std::optional<PveHaNode> state = haNodeOf(node, snapshot);

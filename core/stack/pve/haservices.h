@@ -30,4 +30,5 @@ const PveHaStatus *currentHaStatus(const ClusterSnapshot &snapshot);
 // The HA manager's current entry for the node; nullopt if not reported.
 std::optional<PveHaNode> haNodeOf(const NodeName &node, const ClusterSnapshot &snapshot);
 bool isInHaMaintenance(const NodeName &node, const ClusterSnapshot &snapshot);
+bool isQuorumNodeHaMaster(const ClusterSnapshot &snapshot); // also while it is lost
 } // namespace Core

@@ -3,7 +3,6 @@
 #include "core/stack/pve/pvestack.h"
 
 #include "core/model/facts/firstof.h"
-#include "core/model/facts/quorumnode.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
@@ -147,6 +146,14 @@ public:
                         const ClusterSnapshot &snapshot) const override
     {
         return hasAnnouncedShutdown(node, snapshot);
+    }
+    bool isQuorumServerHaMaster(const ClusterSnapshot &snapshot) const override
+    {
+        return isQuorumNodeHaMaster(snapshot);
+    }
+    std::optional<EvidenceRef> unfinishedStopEvidence(const Machine &node) const override
+    {
+        return stoppedGuestsEvidence(node);
     }
     Problems problems(const ClusterSnapshot &snapshot) const override
     {

@@ -10,6 +10,24 @@
 
 namespace Core
 {
+namespace
+{
+int countGuestsAwaitingStart(const PveHaStatus &status)
+{
+    return int(std::ranges::count_if(status.resources, [&status](const PveHaResource &resource) {
+        return resource.stopped && status.awaitingClusterStart.contains(resource.name);
+    }));
+}
+} // namespace
+
+std::optional<EvidenceRef> stoppedGuestsEvidence(const Machine &node)
+{
+    const PveHaStatus *status = freshFact(node, node.pveHa);
+    if (!status || countGuestsAwaitingStart(*status) == 0)
+        return std::nullopt;
+    return node.pveHa.evidence;
+}
+
 Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
 {
     for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {

@@ -8,6 +8,7 @@
 // like guests stopped on purpose, and stay down after the next boot.
 namespace Core
 {
+std::optional<EvidenceRef> stoppedGuestsEvidence(const Machine &node);
 Problems unfinishedStopProblems(const ClusterSnapshot &snapshot);
 // A list that nothing else reports, because its guests run again. The next start still acts on it.
 QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot);

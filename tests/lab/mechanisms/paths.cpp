@@ -33,8 +33,9 @@ bool linkUp(const World &world, const std::string &link)
 {
     return !world.cut.count(link)
         && std::none_of(world.nodes.begin(), world.nodes.end(), [&link](const Node &node) {
-               return (link == "lan:" + node.name && node.linksDown.count("eth0"))
-                   || (link == "drbd:" + node.name && node.linksDown.count("eth4"));
+               return !node.linksDown.empty()
+                   && ((link == "lan:" + node.name && node.linksDown.count("eth0"))
+                       || (link == "drbd:" + node.name && node.linksDown.count("eth4")));
            });
 }
 

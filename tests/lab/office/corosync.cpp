@@ -186,7 +186,8 @@ void tickCorosync(Cluster &cluster)
     const std::array<bool, 2> links = workingLinks(cluster.host(1));
     const bool inContact = links[0] || links[1];
     const std::string &conf = state.shared.corosyncConf;
-    Time lossDelay = inContact ? joinDelay : tokenTimeout(conf) + consensusTimeout(conf);
+    Time lossDelay
+        = !inContact && state.nodesJoined.value ? tokenTimeout(conf) + consensusTimeout(conf) : 0s;
     for (const Host host : cluster.hosts()) {
         Delayed &connection = host.local().atQuorumServer;
         const bool wasConnected = connection.value;

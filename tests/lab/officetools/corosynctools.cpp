@@ -5,6 +5,7 @@
 #include "officetools/tools.h"
 
 #include <algorithm>
+#include <sstream>
 
 namespace Lab::Office
 {
@@ -133,6 +134,23 @@ std::string linkStatistics(Host host)
     return text;
 }
 
+Answer loadedValue(const std::string &conf, const std::string &key)
+{
+    std::string section;
+    for (const std::string &line : splitAt(conf, '\n')) {
+        std::string name;
+        std::string value;
+        std::istringstream(line) >> name >> value;
+        if (value == "{")
+            section += "." + name;
+        else if (name == "}")
+            section = section.substr(0, section.rfind('.'));
+        else if (stringPrintf("%s.%s", section.c_str(), name.c_str()) == "." + key + ":")
+            return printed(stringPrintf("%s (str) = %s\n", key.c_str(), value.c_str()));
+    }
+    return failed("Can't get key " + key + ". Error CS_ERR_NOT_EXIST", 1);
+}
+
 Answer mapTool(const Invocation &call)
 {
     Corosync &corosync = call.host.memory().corosync;
@@ -140,8 +158,8 @@ Answer mapTool(const Invocation &call)
         return corosyncIsDown();
     if (call.option("-m") == "stats")
         return printed(linkStatistics(call.host));
-    if (call.option("-g") == "quorum.device.net.port")
-        return failed("Can't get key quorum.device.net.port. Error CS_ERR_NOT_EXIST", 1);
+    if (call.has("-g"))
+        return loadedValue(corosync.conf, call.option("-g"));
     if (call.option("-s") == "quorum.device.votes" && call.at(4) == "0") {
         corosync.deviceVotes = 0;
         return {};
@@ -181,6 +199,8 @@ Answer qdeviceTool(const Invocation &call)
 // Only checks the braces.
 Answer testCorosyncConf(const Invocation &call)
 {
+    if (call.has("-v"))
+        return printed("Corosync Cluster Engine, version '3.1.9'\n");
     const std::string path = call.option("-c");
     const std::size_t start = path.rfind("etc/");
     if (!call.has("-t") || start == std::string::npos)
