@@ -118,12 +118,21 @@ Expected<void> rerunLateReplications(Shell &shell, const UpdateStack &stack,
     const SnapshotPtr now = shell.freshSnapshot();
     for (const NodeFact<PveReplicationRuns> &source :
          reportsOfFact(*now, &Machine::pveReplicationRuns)) {
-        for (const PveReplicationRun &job : source.reported) {
-            if (job.failures == 0 || job.running || job.target != record.node)
-                continue;
-            // The scheduler may run the job first; the wait below checks the result.
-            const Expected<void> done = runUpdatePart(
-                shell, stack, {.kind = VerbKind::Replicate, .vmid = job.guest}, record);
+        QList<GuestReplication> jobs = replicationJobsOf(*now);
+        jobs.removeIf([&](const GuestReplication &job) {
+            const PveReplicationRun *run
+                = firstWith(source.reported, &PveReplicationRun::guest, job.guest);
+            return !run || run->failures == 0 || run->running || run->target != record.node;
+        });
+        // The scheduler wakes once a minute, so all jobs are requested before one is awaited. The
+        // wait that follows checks the result.
+        for (const GuestReplication &job : std::as_const(jobs)) {
+            const Expected<void> done = &job == &jobs.constLast()
+                ? runUpdatePart(shell, stack, {.kind = VerbKind::Replicate, .vmid = job.guest},
+                                record)
+                : runExpectingSuccess(
+                    shell, source.machine.name,
+                    {QStringLiteral("pvesr"), {QStringLiteral("schedule-now"), job.id}});
             if (!done)
                 shell.reportProgress({done.error().what, {}});
         }
