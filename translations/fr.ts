@@ -21556,7 +21556,15 @@
     </message>
     <message>
         <source>On %1, these guests would start from their replicas, and lose the changes since the last replication: %2</source>
-        <translation>Sur %1, ces invités démarreraient depuis leur réplica et perdraient les modifications faites depuis la dernière réplication : %2</translation>
+        <translation>Sur %1, ces invités démarreraient depuis leur réplica et perdraient les modifications faites depuis la dernière réplication&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>This training cluster is already set up. To practise the setup, run “binome-lab up --bare”.</source>
+        <translation>Ce cluster d’entraînement est déjà installé. Pour vous exercer à l’installation, lancez « binome-lab up --bare ».</translation>
+    </message>
+    <message>
+        <source>Take over %1</source>
+        <translation>Reprendre %1</translation>
     </message>
 </context>
 <context>

@@ -8,6 +8,7 @@
 #include "core/setup/platform.h"
 #include "core/setup/repair/volumesurvey.h"
 
+#include <QFile>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -146,6 +147,10 @@ Expected<void> readTrainingRoots(const ClusterProfile &profile, SetupSpec &spec)
                            Message::tr("On the training cluster, setup requires simulated machines "
                                        "only, in a folder whose path has no spaces or special "
                                        "characters."));
+        if (QFile::exists(machine.rootPrefix + u"/etc/corosync"_s))
+            return failure(ErrorKind::Refused,
+                           Message::tr("This training cluster is already set up. To practise the "
+                                       "setup, run “binome-lab up --bare”."));
         spec.trainingRoots.insert(machine.name, machine.rootPrefix);
     }
     return {};

@@ -40,7 +40,7 @@ sub lines_of {
 # The text of one section of a file such as storage.cfg.
 sub section {
  my ($path, $name) = @_;
- return join('', lines_of($path)) =~ /^((?:\w+: *)?\Q$name\E[ \t]*\n(?:[ \t#].*\n?)*)/m ? $1 : '';
+ return join('', lines_of($path)) =~ /^((?:[\w-]+: *)?\Q$name\E[ \t]*\n(?:[ \t#].*\n?)*)/m ? $1 : '';
 }
 
 sub option { my ($text, $key) = @_; return $text =~ /(?:^|[,\s])\Q$key\E=([^,\n]+)/ ? $1 : '' }

@@ -40,6 +40,8 @@ ActionPlan draftTakeover(const Verb &verb, const ClusterSnapshot &snapshot, Take
     TakeoverDraft draft{guestDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Take over %1 on %2")),
                         evidence};
     draft.plan.title.args = {draft.name(), draft.survivor.text()};
+    if (draft.survivor.isEmpty()) // there are more than two nodes
+        draft.plan.title = Message::tr("Take over %1", {draft.name()});
     if (draft.plan.blocked())
         return draft.plan;
     draft.plan.touches = {draft.survivor};

@@ -59,6 +59,7 @@ totem {
 void beginNode(Host host)
 {
     host.machine().logs.clear();
+    host.log("corosync", "[KNET  ] pmtud: Global data MTU changed to: 1397");
     NodeState &local = host.local();
     local.cpus = host.id() == 1 ? 16 : 8;
     local.pool.sizeGiB = host.id() == 1 ? 1780 : 890;

@@ -98,8 +98,7 @@ std::string guestStatistics(Host host, const GuestConfig &guest, long long at)
     if (!host.state().runsOn(guest.id, host.id()))
         return stringPrintf("pve-vm-9.0/%d:0:%s:stopped:0:%lld:%d:U:%lld:U\n", guest.id,
                             guest.name.c_str(), at, guest.cores, memory);
-    const long long uptime
-        = 1 + (host.now() - host.memory().guests.at(guest.id).since) / 1s / host.world().speed;
+    const long long uptime = 1 + (host.now() - host.memory().guests.at(guest.id).since) / 1s;
     const long long cpuPercent = 5 + guest.id * 7 % 30 + (at / 60 * guest.id) % 11;
     return stringPrintf("pve-vm-9.0/%d:%lld:%s:running:0:%lld:%d:0.%02lld:%lld:%lld\n", guest.id,
                         uptime, guest.name.c_str(), at, guest.cores, cpuPercent, memory,
