@@ -21560,11 +21560,15 @@
     </message>
     <message>
         <source>This training cluster is already set up. To practise the setup, run “binome-lab up --bare”.</source>
-        <translation>Ce cluster d’entraînement est déjà installé. Pour vous exercer à l’installation, lancez « binome-lab up --bare ».</translation>
+        <translation>Ce cluster d’entraînement est déjà installé. Pour vous exercer à l’installation, lancez «&#xa0;binome-lab up --bare&#xa0;».</translation>
     </message>
     <message>
         <source>Take over %1</source>
         <translation>Reprendre %1</translation>
+    </message>
+    <message>
+        <source>%2 exists only on %1, where the guest ran before. Keep that volume, and move the guest back</source>
+        <translation>%2 n’existe que sur %1, où l’invité s’exécutait auparavant. Conservez ce volume et ramenez-y l’invité</translation>
     </message>
 </context>
 <context>

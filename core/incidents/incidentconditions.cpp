@@ -146,7 +146,8 @@ void describeStoppedGuest(IncidentCondition &condition, const GuestView &guest,
 {
     const QString name = longGuestName(guest.id, guest.name);
     condition.mayBeSideEffect = true;
-    condition.delay = context.isDraining ? guestDrainsWithin : guestRestartsWithin;
+    condition.delay
+        = context.isDraining && guest.highlyAvailable ? guestDrainsWithin : guestRestartsWithin;
     if (isBeingMoved(guest))
         condition.delay = guestMovesWithin;
     condition.cause.text = guest.highlyAvailable

@@ -6,7 +6,6 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/replicationstatus.h"
-#include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
 
@@ -24,11 +23,13 @@ bool hasLeftCluster(const NodeName &node, const ClusterSnapshot &snapshot)
 }
 
 // HA also recovers the guests of a node that rejoins while it is being fenced.
-bool hasStayedOn(const NodeName &node, const GuestView &guest, const ClusterSnapshot &snapshot)
+bool hasStayedOn(const NodeName &node, const GuestView &guest)
 {
-    const NodeName owner = guest.service ? guest.service->owner.value_or(guest.home) : guest.home;
-    return guest.home == node && owner == node
-        && !kindOf(snapshot).awaitsFencing(node, peerOf(snapshot, node), snapshot);
+    if (!guest.service)
+        return guest.home == node && !guest.highlyAvailable;
+    const ServiceState state = guest.service->state;
+    return guest.home == node && guest.service->owner.value_or(node) == node
+        && state != ServiceState::Recoverable && state != ServiceState::Recovering;
 }
 } // namespace
 
@@ -92,7 +93,7 @@ void ReplicaRestarts::observe(const ClusterView &view)
             down->replicaAt = std::max(
                 down->replicaAt,
                 replicaTimeOn(peerOf(snapshot, down->host), down.key(), down->host, snapshot));
-        } else if (guest && hasStayedOn(down->host, *guest, snapshot)) {
+        } else if (guest && hasStayedOn(down->host, *guest)) {
             down->replicaAt.reset(); // its node is back, and a migration would copy current data
         }
     }

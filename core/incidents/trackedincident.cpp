@@ -204,6 +204,8 @@ void TrackedIncident::markUnplannedIfOverdue(const IncidentCondition &condition,
                 = Message::tr("%1 is still offline, and this action did not complete: %2",
                               {m_record.subject, MessageList{m_term.actionTitle()}});
     }
+    if (ruling != Forgotten && m_record.type == IncidentType::NodeFailure && !m_down.isEmpty())
+        m_record.severity = VerdictState::Bad;
 }
 
 void TrackedIncident::noteProblem(const IncidentCondition &condition, const TrackedMoment &moment)

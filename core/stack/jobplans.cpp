@@ -77,6 +77,13 @@ void addRecordRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &s
                              {node.text()}));
         if (!jobs || !firstWith(jobs->records, &Job::file, job.file))
             continue;
+        // A leftover list would start these guests at a later cold start, even if they were stopped
+        // on purpose.
+        if (job.intent.kind == JobKind::ClusterStop && node == survivorOf({}, snapshot)
+            && !kindOf(snapshot).fencesByBmc())
+            commands.append({node,
+                             visibleScript(R"(rm -f "$BINOME_ROOT$1")",
+                                           {QString::fromLatin1(stoppedGuestsFile)})});
         commands.append({node, remove});
     }
     const auto isGone = [commands, file = job.file](const ClusterSnapshot &now) {

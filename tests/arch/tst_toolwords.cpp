@@ -31,14 +31,12 @@ private slots:
     {
         using namespace Qt::StringLiterals;
         const QList<QString> known{
-            u"core/action/node/overrideplan.cpp"_s,    u"core/action/verbs/aftermath.cpp"_s,
-            u"core/clusterconf/lintfacts.cpp"_s,       u"core/collect/replicawatch.cpp"_s,
-            u"core/ctl/output/statusjson.cpp"_s,       u"core/model/facts/freshfacts.cpp"_s,
-            u"core/model/facts/guests.cpp"_s,          u"core/model/facts/membership.cpp"_s,
-            u"core/model/facts/patch.cpp"_s,           u"core/model/facts/patch.h"_s,
-            u"core/model/health/dataproblems.cpp"_s,   u"core/model/health/guestproblems.cpp"_s,
-            u"core/model/health/newerwrites.cpp"_s,    u"core/model/health/nodeproblems.cpp"_s,
-            u"core/model/health/replicationjob.cpp"_s, u"core/model/health/volumereplica.cpp"_s};
+            u"core/action/node/overrideplan.cpp"_s,  u"core/action/verbs/aftermath.cpp"_s,
+            u"core/clusterconf/lintfacts.cpp"_s,     u"core/ctl/output/statusjson.cpp"_s,
+            u"core/model/facts/guests.cpp"_s,        u"core/model/facts/membership.cpp"_s,
+            u"core/model/facts/patch.cpp"_s,         u"core/model/facts/patch.h"_s,
+            u"core/model/health/dataproblems.cpp"_s, u"core/model/health/guestproblems.cpp"_s,
+            u"core/model/health/nodeproblems.cpp"_s, u"core/model/health/replicationjob.cpp"_s};
         const QRegularExpression fact(
             uR"((\.|->|Machine::)(pacemaker|pveHa|pveModes|pveReplicationRuns|cibVersions)\b)"_s);
         QList<QString> readers;

@@ -60,7 +60,7 @@ QList<Routine> guestRoutines(const Lab::World &world, int haGuest)
             routineOf(service, {FreezeService, ThawService}),
             routineOf(plain, {ShutdownGuest, StartGuest}, plainDown),
             routineOf(plain, {StopGuest, StartGuest}, plainDown),
-            routineOf(plain, {ResetGuest})};
+            routineOf(plain, {ResetGuest}, plainDown)};
 }
 
 QList<Routine> drbdRoutines(const Lab::World &world, int node)

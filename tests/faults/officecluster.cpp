@@ -3,6 +3,7 @@
 #include "tests/faults/officecluster.h"
 
 #include "officetools/events.h"
+#include "officetools/pvefiles.h"
 #include "tests/faults/faultyconsole.h"
 
 #include <algorithm>
@@ -85,6 +86,13 @@ bool hasLastBackupFailed(const Lab::Node &node)
     return last != node.tasks.rend() && !last->status.empty() && last->status != "OK";
 }
 
+void moveConfiguration(Office::Cluster &cluster, int id)
+{
+    const Office::GuestConfig &guest = cluster.state().shared.guests.at(id);
+    const Office::Host target = cluster.host(guest.node).peer();
+    Office::editSharedFile(target, Office::guestFilePath(guest, target.name()), "");
+}
+
 Lab::Simulation &advanced(Lab::Simulation &simulation, Lab::Time time)
 {
     simulation.runUntil(time);
@@ -119,6 +127,8 @@ std::optional<std::string> OfficeCluster::apply(const std::vector<std::string> &
             .runPlan(plan({VerbKind::UpdateNodes, nodeName(2)}));
     else if (event.front() == "activate-conf")
         FaultyConsole(*this).runPlan(plan({VerbKind::ActivateConfig}));
+    else if (event.front() == "move-back")
+        moveConfiguration(m_office, std::stoi(event.back()));
     else
         return Office::applyEvent(m_office, event);
     return std::nullopt;
@@ -198,7 +208,8 @@ QStringList OfficeCluster::troubles() const
             troubles << u"node %1"_s.arg(node.id);
         else if (state().node(node.id).pool.mirror == Office::Mirror::Degraded)
             troubles << u"pool node%1"_s.arg(node.id);
-        if (hasLastBackupFailed(node))
+        if (hasLastBackupFailed(node)
+            || state().node(node.id).memory.backup.value_or(Office::Backup()).hasErrors)
             troubles << u"backup"_s;
     }
     if (!world().cut.empty() && state().nodesJoined.value)
@@ -238,7 +249,11 @@ QStringList OfficeCluster::repairs() const
     if (state().shared.manager.arming != Office::Arming::Armed)
         events << u"on node1 ha-manager crm-command arm-ha"_s;
     for (const auto &[id, guest] : state().shared.guests) {
-        if (const QString command = repairOfGuest(guest, state()); !command.isEmpty())
+        if (!state()
+                 .node(guest.node)
+                 .pool.volumes.contains(guest.volumes().back())) // it failed over without a replica
+            events << u"move-back %1"_s.arg(id);
+        else if (const QString command = repairOfGuest(guest, state()); !command.isEmpty())
             events << u"on node%1 "_s.arg(guest.node) + command.arg(id);
     }
     if (events.isEmpty() && std::ranges::any_of(world().nodes, hasLastBackupFailed))

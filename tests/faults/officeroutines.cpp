@@ -31,7 +31,9 @@ QList<Routine> officeNodeRoutines(const Office::State &state, int node)
                             routineOf(on, {StopBoth, ColdStart}, {u""_s}),
                             routineOf(on, {DisarmHa, ArmHa}),
                             routineOf(on, {DrillQuorumLoss}, {u"vote"_s})};
-    if (hasHaGuest && !state.node(node).memory.backup)
+    // A drill rightly refuses to reset a node during the hourly backup.
+    const Office::Memory &memory = state.node(node).memory;
+    if (hasHaGuest && !memory.backup && memory.backupsCheckedAt % 3600 < 2800)
         routines << routineOf(on, {DrillPowerLoss}, away)
                  << routineOf(on, {DrillNetworkLoss}, away);
     if (node == 2 && !state.node(node).memory.guests.empty()) // node1 has the bind mount

@@ -34,11 +34,20 @@ private slots:
         QTest::addColumn<QString>("name");
         QTest::addColumn<quint32>("seed");
         const QStringList range
-            = qEnvironmentVariable("BINOME_LIVES", QStringLiteral("1-3")).split(u'-');
+            = qEnvironmentVariable("BINOME_LIVES", QStringLiteral("1-2")).split(u'-');
         for (quint32 seed = range.first().toUInt(); seed <= range.last().toUInt(); ++seed) {
             for (const QString &name : chosenClusters())
                 QTest::addRow("%s-%u", qPrintable(name), seed) << name << seed;
         }
+        if (qEnvironmentVariableIsSet("BINOME_LIVES"))
+            return;
+        const QString &article = clusterNames.first();
+        const QString &office = clusterNames.last();
+        QTest::newRow("a node dies while it leaves") << article << 123U;
+        QTest::newRow("a guest dies while the other node boots") << article << 147U;
+        QTest::newRow("a node rejoins during its fence") << office << 49U;
+        QTest::newRow("a cluster stop is abandoned") << office << 159U;
+        QTest::newRow("a backup begins during a cluster stop") << office << 179U;
     }
 
     void faultsAreAnnouncedAndPlannedWorkIsNot()

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/recording.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
 #include "core/parse/zfs.h"
 #include "core/parse/zpoolstatus.h"
 #include "officetools/pvefiles.h"

@@ -254,9 +254,7 @@ Problems replicaProblems(const QList<GuestReplication> &copies, const QList<Repl
         problem.evidence << downPools;
         problem.guest = job.guest;
         problem.wording = wording;
-        problem.isPassing
-            = (job.state == ReplicaState::FirstRun || job.state == ReplicaState::Missing) && run
-            && run->running;
+        problem.isPassing = job.state == ReplicaState::FirstRun && run && run->running;
         problem.nextStep = replicaAdvice(job.state);
         problems << problem;
     }

@@ -46,14 +46,14 @@ void noteStoppedGuests(Problem &problem, const ClusterSnapshot &snapshot)
 {
     QStringList stopped;
     for (const GuestView &guest : guestsOf(snapshot)) {
-        if (guest.highlyAvailable && guest.hosts.isEmpty())
+        if ((guest.highlyAvailable || shouldRun(guest)) && guest.hosts.isEmpty())
             stopped << shortGuestName(guest.id, guest.name);
     }
     if (stopped.isEmpty())
         return;
     problem.state = VerdictState::Bad;
     problem.consequence = Message::tr("%1. Not seen running: %2",
-                                      {MessageList{problem.consequence}, shortList(stopped)});
+                                      {MessageList{problem.consequence}, shortList(stopped, 30)});
 }
 
 Problem unfinishedJobProblem(const Job &job, const ClusterSnapshot &snapshot)

@@ -222,6 +222,11 @@ void VolumeComparison::compareWithoutRun()
     const ReplicationSnapshot *base = commonSnapshot();
     if (base)
         checkTargetWrites(*base);
+    else if (run.failures > 0 && !source.exists)
+        setFault(VolumeState::Missing,
+                 QT_TRANSLATE_NOOP("Core",
+                                   "%2 exists only on %1, where the guest ran before. Keep that "
+                                   "volume, and move the guest back"));
     else if (run.failures > 0 && !run.running)
         setUnrelated();
     if (result.writtenOnTarget == Bytes())

@@ -7,8 +7,10 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/memberconditions.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
 #include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/wholecluster.h"
+#include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/harequests.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/hawatch.h"
@@ -60,6 +62,37 @@ void stopGuestsOutsideHa(WholeClusterDraft &draft, const NodeName &node)
             {u"pvesh"_s, {u"create"_s, u"/nodes/%1/stopall"_s.arg(node.text())}}, stopped));
 }
 
+// A scheduled backup can begin after the others were cancelled. Its lock would fail the stop of an
+// HA guest, which begins up to two rounds after the request.
+Step withoutBackups(Step request)
+{
+    const auto cancelNewBackups = [](Shell &shell) {
+        const SnapshotPtr now = shell.freshSnapshot();
+        bool mayBegin = false;
+        for (const NodeFact<PveBackupJobs> &node : reportsOfFact(*now, &Machine::pveBackupJobs)) {
+            const NodeName &name = node.machine.name;
+            const Expected<void> cancelled = isBackupRunningOn(name, *now)
+                ? runExpectingSuccess(shell, name, stopBackupsCommand())
+                : Expected<void>();
+            if (!cancelled)
+                shell.reportProgress({cancelled.error().what, {}});
+            mayBegin
+                = mayBegin || (!node.reported.jobs.isEmpty() && !guestsOn(name, *now).isEmpty());
+        }
+        return mayBegin;
+    };
+    request.execute = [=, send = request.execute](Shell &shell) {
+        constexpr int seconds = 30;
+        cancelNewBackups(shell);
+        Expected<void> sent = send(shell);
+        for (int waited = 0;
+             sent && waited < seconds && cancelNewBackups(shell) && shell.sleepFor(1s);)
+            ++waited;
+        return sent;
+    };
+    return request;
+}
+
 // Returns the services that are stopped.
 QStringList stopHaGuests(WholeClusterDraft &draft, const NodeName &by)
 {
@@ -81,8 +114,8 @@ QStringList stopHaGuests(WholeClusterDraft &draft, const NodeName &by)
     draft.warn("service.killed",
                Message::tr("HA powers off a VM that has not shut down after 60 s. Other guests "
                            "have their own shutdown timeout, 180 s by default"));
-    draft.add(longCommandStep(Message::tr("Ask the HA manager to stop its guests"), by,
-                              stopHaServicesCommand(services)));
+    draft.add(withoutBackups(longCommandStep(Message::tr("Ask the HA manager to stop its guests"),
+                                             by, stopHaServicesCommand(services))));
     draft.add(haWatchStep(Message::tr("Wait until the HA guests have stopped"), goal,
                           stopAllGuestsTimeout));
     return services;

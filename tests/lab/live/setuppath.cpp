@@ -43,8 +43,9 @@ bool linkShellTools(const std::string &folder)
     names.insert(names.end(), textTools.begin(), textTools.end());
     std::error_code error;
     for (const std::string &name : names) {
-        const std::string program
-            = (std::filesystem::exists("/usr/bin/" + name, error) ? "/usr/bin/" : "/bin/") + name;
+        std::string program = "/usr/bin/" + name;
+        if (!std::filesystem::exists(program, error))
+            program = "/bin/" + name;
         if (!std::filesystem::exists(folder + name, error))
             std::filesystem::create_symlink(program, folder + name, error);
         if (error)

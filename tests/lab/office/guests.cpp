@@ -90,8 +90,6 @@ Process &launchGuest(Host host, int guest)
     }
     if (lacksWrites)
         state.rolledBack.insert(guest);
-    if (state.runsOn(guest, host.peer().id()))
-        state.ranTwice.insert(guest);
     ++state.starts[guest];
     host.note(host.guest(guest).label() + (lacksWrites ? " started from older data" : " started"));
     return host.memory().guests[guest]
@@ -149,6 +147,8 @@ void tickGuests(Host host)
     for (const auto &[id, process] : host.memory().guests) {
         if (process.incoming)
             continue;
+        if (host.peer().machine().running() && host.state().runsOn(id, host.peer().id()))
+            host.state().ranTwice.insert(id);
         for (const std::string &name : host.guest(id).volumes()) {
             ++pool.volumes.at(name).writes[process.run];
             ++host.state().acknowledged[name][process.run];
