@@ -75,8 +75,6 @@ void addRecordRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &s
                  Message::tr("%1 cannot be read. If it has a copy of the record, the job will be "
                              "listed again when the node returns",
                              {node.text()}));
-        if (!jobs || !firstWith(jobs->records, &Job::file, job.file))
-            continue;
         // A leftover list would start these guests at a later cold start, even if they were stopped
         // on purpose.
         if (job.intent.kind == JobKind::ClusterStop && node == survivorOf({}, snapshot)
@@ -84,7 +82,8 @@ void addRecordRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &s
             commands.append({node,
                              visibleScript(R"(rm -f "$BINOME_ROOT$1")",
                                            {QString::fromLatin1(stoppedGuestsFile)})});
-        commands.append({node, remove});
+        if (jobs && firstWith(jobs->records, &Job::file, job.file))
+            commands.append({node, remove});
     }
     const auto isGone = [commands, file = job.file](const ClusterSnapshot &now) {
         return std::ranges::all_of(commands, [&](const MachineCommand &sent) {

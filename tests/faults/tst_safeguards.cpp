@@ -1,8 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/facts/firstof.h"
+#include "core/model/health/replicationjob.h"
 #include "render/files.h"
 #include "tests/faults/articlecluster.h"
 #include "tests/faults/faultyconsole.h"
+#include "tests/faults/officecluster.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -102,6 +105,21 @@ private slots:
         QCOMPARE(Lab::hostOf(*cluster.world().guest(100)), 1);
         QCOMPARE(Lab::hostOf(*cluster.world().guest(101)), 1);
         QVERIFY(cluster.guestsThatRanTwice().empty());
+    }
+
+    void theOnlyCopyOfAVolumeIsNotCalledAReplica()
+    {
+        OfficeCluster cluster(1);
+        QCOMPARE(
+            cluster.play(u"replica-destroy 102; power-cut node1; wait 400; boot node1; wait 200"_s),
+            QString());
+        const SnapshotPtr now = cluster.snapshot();
+        const QList<GuestReplication> jobs = replicationJobsOf(*now);
+        const ReplicationJob job
+            = assessReplicationJob(*firstWith(jobs, &GuestReplication::guest, 102), *now);
+        QVERIFY(!job.hasVolume(VolumeState::Diverged));
+        QVERIFY2(logText(job.detail).contains(u"exists only on node1"),
+                 qPrintable(logText(job.detail)));
     }
 
     void aDrillReportsASecondFault()
