@@ -3,6 +3,8 @@
 #include "tests/reconstruct/capturedlogs.h"
 #include "tests/testmain.h"
 
+#include <QTest>
+
 using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;

@@ -4,6 +4,7 @@
 #
 # tst_office.sh SOURCE_FOLDER BIN_FOLDER [SCENE...]: binomectl runs its real probes and scripts on the Office cluster, over
 # SSH and IPMI. tests/faults imitates those scripts. The cluster's own state is the judge.
+# shellcheck disable=SC2317 # the scenes are called by name
 # shellcheck source-path=SCRIPTDIR source=../ci/fixture.sh
 source "$1/tests/ci/fixture.sh"
 bin=$2
