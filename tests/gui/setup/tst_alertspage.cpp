@@ -14,6 +14,7 @@
 #include <QJsonDocument>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QTest>
 
 using namespace Gui;
 using namespace Qt::StringLiterals;
