@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/corosyncdepartures.h"
 #include "core/parse/df.h"
 #include "core/parse/diskhealth.h"
 #include "core/parse/drbdadm.h"
@@ -9,6 +10,7 @@
 #include "core/parse/pvehistory.h"
 #include "core/parse/repairrecordjson.h"
 #include "core/parse/taskindex.h"
+#include "core/parse/zfs.h"
 #include "core/parse/zpoolstatus.h"
 #include "tests/testmain.h"
 
@@ -159,6 +161,4 @@ private slots:
 };
 
 BINOME_TEST(TstRepairMutations)
-#include "core/parse/corosyncdepartures.h"
-#include "core/parse/zfs.h"
 #include "tst_repairmutations.moc"

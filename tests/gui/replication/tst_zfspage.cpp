@@ -11,9 +11,11 @@
 #include "gui/replication/jobmodel.h"
 #include "gui/replication/poolmodel.h"
 #include "gui/replication/replicationpanel.h"
+#include "gui/replication/volumemodel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
+#include "tests/unit/zfslisting.h"
 #include "tests/unit/zfspair.h"
 
 #include <QApplication>
@@ -218,6 +220,4 @@ private slots:
 };
 
 BINOME_TEST(TstZfsPage)
-#include "gui/replication/volumemodel.h"
-#include "tests/unit/zfslisting.h"
 #include "tst_zfspage.moc"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/guestlist.h"
 #include "core/ctl/output/replicationreport.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/replicationverdict.h"
@@ -196,5 +197,4 @@ private slots:
 };
 
 BINOME_TEST(TstVolumeReplica)
-#include "core/model/facts/firstof.h"
 #include "tst_volumereplica.moc"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationstatus.h"
+#include "core/model/health/replicationverdict.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/store/historysampler.h"
 #include "tests/testmain.h"
@@ -198,5 +199,4 @@ private slots:
 };
 
 BINOME_TEST(TstZfsReplication)
-#include "core/model/health/replicationverdict.h"
 #include "tst_zfsreplication.moc"
