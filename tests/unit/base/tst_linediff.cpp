@@ -91,6 +91,7 @@ int longestCommonSubsequenceLength(const std::vector<int> &a, const std::vector<
 std::vector<int> randomNumbers(QRandomGenerator &random, int count, int kinds)
 {
     std::vector<int> numbers;
+    numbers.reserve(size_t(count));
     for (int i = 0; i < count; ++i)
         numbers.push_back(int(random.bounded(kinds)));
     return numbers;
