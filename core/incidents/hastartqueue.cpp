@@ -56,6 +56,8 @@ void HaStartQueue::update(const ClusterView &view, const QList<IncidentCondition
     for (const IncidentCondition &condition : conditions) {
         if (!reportsUnstartedGuest(condition) || m_waiting.contains(condition.guest))
             continue;
+        if (!condition.isHaGuest && m_seenRunning.contains(condition.guest))
+            continue; // nothing will restart it
         Wait wait{.since = now, .deadline = now};
         if (m_nodeMissingAt.isValid() && !m_seenRunning.contains(condition.guest))
             wait.deadline = firstStartDeadline(m_nodeMissingAt, kindOf(*view.snapshot));

@@ -142,13 +142,14 @@ bool isBeingMoved(const GuestView &guest)
 }
 
 void describeStoppedGuest(IncidentCondition &condition, const GuestView &guest,
-                          const QString &manager, const ConditionContext &context)
+                          const ClusterSnapshot &snapshot, const ConditionContext &context)
 {
     const QString name = longGuestName(guest.id, guest.name);
+    const QString &manager = kindOf(snapshot).words().haManager;
     condition.mayBeSideEffect = true;
     condition.delay
         = context.isDraining && guest.highlyAvailable ? guestDrainsWithin : guestRestartsWithin;
-    if (isBeingMoved(guest))
+    if (isBeingMoved(guest) && haveAllNodesJoined(snapshot))
         condition.delay = guestMovesWithin;
     condition.cause.text = guest.highlyAvailable
         ? Message::tr("%1 stopped, and %2 did not restart it", {name, manager})
@@ -175,7 +176,7 @@ IncidentCondition guestCondition(const Problem &problem, const GuestView &guest,
         condition.cause.text
             = Message::tr("%1 failed, and %2 could not recover it", {name, manager});
     } else if (problem.kind == ProblemKind::GuestDown) {
-        describeStoppedGuest(condition, guest, manager, context);
+        describeStoppedGuest(condition, guest, snapshot, context);
     } else if (guest.state == GuestState::IoError) {
         condition.cause.text = Message::tr("A disk of %1 reported an error", {name});
     } else {

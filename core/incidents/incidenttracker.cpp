@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidenttracker.h"
 
+#include "core/incidents/expectation.h"
 #include "core/incidents/incidentactions.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
@@ -20,6 +21,7 @@ using namespace Qt::StringLiterals;
 
 // In seconds.
 constexpr qint64 maxDrainPause = 30;
+constexpr qint64 outageIsAdoptedAfter = 30;
 constexpr qint64 separationEffectWindow = 60;
 constexpr qint64 longestPause = 600; // a longer pause means that this computer was suspended
 constexpr qint64 completionWindow = 600; // an action may end after its incident
@@ -156,6 +158,36 @@ void IncidentTracker::addEvents(TrackedIncident &incident, quint64 firstNumber,
         incident.addEvent(*event, moment);
 }
 
+// A guest that planned work had stopped cannot start while its node is lost, so the alert about
+// that node must name it.
+void IncidentTracker::adoptOutages(const QSet<int> &guests, const TrackedMoment &moment)
+{
+    const auto isAlerting = [](const TrackedIncident &tracked) {
+        return tracked.isOpen() && !tracked.record().planned;
+    };
+    TrackedIncident *loss = firstOf(m_incidents, [&](const TrackedIncident &tracked) {
+        return isAlerting(tracked) && !tracked.isRecovering()
+            && familyOf(tracked.record().type) == IncidentFamily::Membership;
+    });
+    if (!loss)
+        return;
+    for (const GuestOutage &outage : m_outages.all()) {
+        if (!guests.contains(outage.guest) || outage.until.isValid()
+            || outage.from.secsTo(moment.now) < outageIsAdoptedAfter)
+            continue;
+        const auto namesGuest = [&](const TrackedIncident &tracked) {
+            return isAlerting(tracked)
+                && tracked.hasGuestDown(shortGuestName(outage.guest, outage.name));
+        };
+        if (std::ranges::any_of(m_incidents, namesGuest))
+            continue;
+        const auto expected = expectationOf(Problem{.kind = ProblemKind::GuestDown}.id(),
+                                            outage.guest, outage.from, moment.actions);
+        if (!expected || expected->until <= moment.now)
+            loss->adoptOutage(outage, moment);
+    }
+}
+
 void IncidentTracker::evaluate()
 {
     if (m_isEvaluating)
@@ -195,6 +227,7 @@ void IncidentTracker::evaluate()
         m_isSteady = m_isSteady && incident.isSteady()
             && isTrackedByProblem(incident.record().type, incident.record().subject);
     }
+    adoptOutages(presence.explainedGuests, moment);
     // A setup may be forming the cluster, which must be known by the time a condition is due.
     if (!m_incidents.empty() || (isBusy() && !m_intactAt.isValid()))
         m_actions.readIfOlderThan(m_isSteady ? steadyAuditLogInterval : auditLogInterval);

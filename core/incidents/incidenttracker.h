@@ -56,6 +56,7 @@ private:
     struct Presence {
         QSet<QString> open;
         QSet<QString> accepted;
+        QSet<int> explainedGuests; // down or unknown, without an incident of their own
     };
 
     struct TimedPredictions {
@@ -84,6 +85,7 @@ private:
               const TrackedMoment &moment);
     void addEvents(TrackedIncident &incident, quint64 firstNumber,
                    const TrackedMoment &moment) const;
+    void adoptOutages(const QSet<int> &guests, const TrackedMoment &moment);
     void publish(const QDateTime &now);
 
     IncidentStore &m_store;

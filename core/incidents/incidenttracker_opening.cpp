@@ -277,6 +277,8 @@ IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
         }
         if (const auto explanation = incident ? std::nullopt : explanationOf(condition, sources)) {
             m_incidentByProblem.insert(condition.problem, explanation->incident);
+            if (condition.problem.startsWith("guest."_L1))
+                presence.explainedGuests << condition.guest;
             continue;
         }
         const ConditionKey key{condition.type, delayKeyOf(condition)};

@@ -65,6 +65,8 @@ public:
     void addEvent(const TimedEvent &event, const TrackedMoment &moment);
     void addActions(const QList<JournalEntry> &actions);
     void followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment);
+    // Adds an outage that began outside this incident, but lasts because of it.
+    void adoptOutage(GuestOutage outage, const TrackedMoment &moment);
     // Infers the outages of an incident that began before the session, whose guests were never seen
     // running.
     void inferOutages(const ClusterView &view);

@@ -141,6 +141,16 @@ void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const Tra
     closeOutages(moment);
 }
 
+void TrackedIncident::adoptOutage(GuestOutage outage, const TrackedMoment &moment)
+{
+    const bool beganEarlier = outage.from < m_record.from;
+    const qsizetype known = m_record.outages.size();
+    outage.from = std::max(outage.from, m_record.from);
+    addOutage(outage, moment);
+    if (beganEarlier && m_record.outages.size() > known)
+        m_record.outages.last().fromBasis = TimeBasis::Inferred;
+}
+
 void TrackedIncident::inferOutages(const ClusterView &view)
 {
     for (const GuestView &guest : view.guests) {

@@ -48,6 +48,8 @@ private slots:
         QTest::newRow("a node rejoins during its fence") << office << 49U;
         QTest::newRow("a cluster stop is abandoned") << office << 159U;
         QTest::newRow("a backup begins during a cluster stop") << office << 179U;
+        QTest::newRow("a node dies while its peer restarts") << article << 494U;
+        QTest::newRow("a guest dies during an update") << office << 235U;
     }
 
     void faultsAreAnnouncedAndPlannedWorkIsNot()

@@ -133,9 +133,12 @@ bool explains(const Problem &cause, const Problem &effect)
     case NodeUnreachable:
         return lacksFactFrom(cause.node, effect)
             || (isAboutVotes(effect) && effect.node == cause.node);
+    case ClusterStopped: // ZFS replication goes on while the guests are stopped
+        if (isAnyOf(effect, {Replica, NoHaGuest}))
+            return effect.kind == NoHaGuest;
+        [[fallthrough]];
     case QuorumLost:
     case NodesSeparated:
-    case ClusterStopped:
         return lacksFactFrom({}, effect) || needsBothNodes(effect) || isAboutFailover(effect)
             || isAnyOf(effect, {GuestDown, ResourceStopped, IoSuspended});
     case QuorumServerLost:
