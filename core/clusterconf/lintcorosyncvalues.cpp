@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/lintcorosyncvalues.h"
 
+#include "core/clusterconf/lintcorosynckeys.h"
 #include "core/clusterconf/vocabulary.h"
 
 #include <QRegularExpression>
@@ -212,6 +213,7 @@ void checkCorosyncValues(CorosyncSheet &sheet)
         checkSettingValue(sheet, setting);
     checkNoBreakSpaces(sheet);
     checkLogging(sheet);
+    checkIgnoredSettings(sheet);
     if (const std::optional<Severity> severity = sheet.severityOnProxmoxVe())
         checkProxmoxVeGrammar(sheet, *severity);
 }

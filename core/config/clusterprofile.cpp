@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/config/clusterprofile.h"
 
+#include "core/base/nearmiss.h"
 #include "core/config/jsonfile.h"
 #include "core/config/jsonobjectreader.h"
-#include "core/config/nearmiss.h"
 #include "core/config/writtenaddress.h"
 
 #include <QJsonDocument>

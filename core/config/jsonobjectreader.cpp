@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/config/jsonobjectreader.h"
 
-#include "core/config/nearmiss.h"
+#include "core/base/nearmiss.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commandline.h"
 
-#include "core/config/nearmiss.h"
+#include "core/base/nearmiss.h"
 #include "core/ctl/operandpattern.h"
 
 namespace Ctl

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/watchconfig.h"
 
+#include "core/base/nearmiss.h"
 #include "core/config/bmcpasswordfile.h"
 #include "core/config/jsonfile.h"
-#include "core/config/nearmiss.h"
 #include "core/config/safefile.h"
 #include "core/watch/targetconfig.h"
 

@@ -212,7 +212,7 @@ void TstCorosyncConf::changesThatCannotBeReloadedAreReported()
              u"C37"_s);
     // A running configuration exists, so the text is not treated as a fragment.
     QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("totem {", "tote {"), context)),
-             u"C31 C38"_s);
+             u"C30 C31 C38"_s);
     QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("name: duo", "name: trio"), context)),
              u"C38"_s);
 }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/config/nearmiss.h"
+#include "core/base/nearmiss.h"
 
 #include <algorithm>
 #include <numeric>
