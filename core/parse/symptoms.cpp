@@ -157,6 +157,8 @@ QList<CompiledSymptomRule> compileSymptomRules()
 std::optional<SymptomWeight> symptomWeightOf(const QString &program, const QString &text)
 {
     static const QList<CompiledSymptomRule> rules = compileSymptomRules();
+    if (text.endsWith(u" [down]")) // DRBD 9 tags the changes that “drbdadm down” requested
+        return std::nullopt;
     static const QRegularExpression routine
         = caseInsensitiveRegex(routineLinePatterns().join(u'|'));
     for (const CompiledSymptomRule &rule : rules) {

@@ -8,7 +8,7 @@
 namespace Testing
 {
 // Each line is "NODE HH:MM:SS PROGRAM: TEXT", or "NODE HH:MM:SS" and one of the words below.
-inline QList<Core::IncidentRecord> incidentsOfLines(const QString &lines)
+inline LoggedCluster clusterOfLines(const QString &lines)
 {
     using namespace Qt::StringLiterals;
     const QMap<QString, QStringList> sequences{
@@ -32,7 +32,12 @@ inline QList<Core::IncidentRecord> incidentsOfLines(const QString &lines)
     LoggedCluster cluster(u"a"_s, u"b"_s, {u"web"_s});
     for (const auto &[node, log] : logs.asKeyValueRange())
         cluster.read(node, log);
-    return cluster.incidents();
+    return cluster;
+}
+
+inline QList<Core::IncidentRecord> incidentsOfLines(const QString &lines)
+{
+    return clusterOfLines(lines).incidents();
 }
 
 // The incidents and their outages in one line, without the evidence.

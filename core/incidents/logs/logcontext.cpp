@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/facts/resourceuse.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/loadedconfig.h"
@@ -37,6 +38,7 @@ void addGuestsToContext(LogContext &context, const ClusterSnapshot &snapshot)
         context.guests.insert(name,
                               {.shouldRun = shouldRun(guest),
                                .downOn = isDown ? guest.home : NodeName(),
+                               .host = guest.hosts.value(0),
                                .name = name == QString::number(guest.id) ? guest.name : VmName()});
     }
     for (const GuestReplication &job : replicationJobsOf(snapshot)) {
@@ -56,6 +58,15 @@ void addGuestsToContext(LogContext &context, const ClusterSnapshot &snapshot)
     }
 }
 
+void addResourceToItsGuests(LogContext &context, const DrbdResource &resource,
+                            const ClusterSnapshot &snapshot)
+{
+    for (const int id : resourceUseOf(snapshot, resource.name, resource.minor).guests) {
+        if (const std::optional<GuestView> guest = guestWithId(id, snapshot))
+            context.guests[shortGuestName(id, guest->name)].drbdResources << resource.name.text();
+    }
+}
+
 void addReplicationToContext(LogContext &context, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
@@ -67,6 +78,8 @@ void addReplicationToContext(LogContext &context, const ClusterSnapshot &snapsho
     }
     for (const NodeFact<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
         for (const DrbdResource &resource : node.reported.resources) {
+            if (node.reported.version.startsWith(u'9'))
+                addResourceToItsGuests(context, resource, snapshot);
             if (isConnected(connectionOf(resource)))
                 context.connectedResources << nameOf(resource).text();
         }

@@ -17,6 +17,8 @@ struct LogContext {
         QMap<NodeName, QDateTime> replicas = {}; // the time of each node's replication snapshots
         bool isReplicated = false; // a ZFS replication job covers the guest
         bool isReplicationFailing = false;
+        NodeName host = {}; // where it runs now
+        QStringList drbdResources = {};
         VmName name = {}; // set only if the guest's key is a numeric ID
     };
 

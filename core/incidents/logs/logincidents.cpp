@@ -22,6 +22,22 @@ namespace Core
 {
 namespace
 {
+// When the nodes lose each other and the quorum server together, that is one incident.
+QList<IncidentRecord> withoutNetworkOutages(QList<IncidentRecord> serverLosses,
+                                            const QList<Separation> &separations)
+{
+    serverLosses.removeIf([&separations](const IncidentRecord &loss) {
+        return std::ranges::any_of(separations, [&loss](const Separation &separation) {
+            const bool endsWithIt = loss.until.isValid() ? separation.covers(loss.until, 0s, 30s)
+                                                         : !separation.until.isValid();
+            return separation.kind == SeparationKind::Partition
+                && separation.covers(loss.from, 15s, 0s) && endsWithIt
+                && separation.hitsBothNodes(LogEventKind::QuorumLost);
+        });
+    });
+    return serverLosses;
+}
+
 void addSourceNotes(IncidentRecord &record, const LogContext &context)
 {
     for (const NodeName &node : context.nodes) {
@@ -51,8 +67,9 @@ QList<IncidentRecord> incidentsFromLogs(LogEvents events, const LogContext &cont
     const QList<Separation> separations = separationsIn(events, context);
     const QList<IncidentRecord> serverLosses = quorumServerLossesIn(events, separations, context);
     const QList<LoggedOutage> outages = outagesIn(events, separations, context);
-    QList<IncidentRecord> records = serverLosses + replicationLossesIn(events, separations, context)
-        + diskFailuresIn(events, context) + replicaFailuresIn(events, separations, context)
+    QList<IncidentRecord> records = withoutNetworkOutages(serverLosses, separations)
+        + replicationLossesIn(events, separations, context) + diskFailuresIn(events, context)
+        + replicaFailuresIn(events, separations, context)
         + resourceFailuresIn(events, outages, separations, context)
         + standaloneFenceIncidents(events, separations, context);
     addLoggedFaults(records, events, separations, context);

@@ -79,6 +79,7 @@ public:
 private:
     LogEvents fenceLoopEvents() const;
     const LogEvent *lastingQuorumLoss() const;
+    LoggedCause consequenceOfQuorumLoss(const LogEvent &loss, bool isServerLost) const;
     void setCauseWithConsequence(IncidentRecord &record, const LoggedCause &consequence) const;
 
     const Separation &m_separation;
@@ -128,6 +129,22 @@ void NodeIncident::setCauseWithConsequence(IncidentRecord &record,
         record.causeEvidence << timelineEntryOf(event, m_context);
 }
 
+LoggedCause NodeIncident::consequenceOfQuorumLoss(const LogEvent &loss, bool isServerLost) const
+{
+    const QString survivor = loss.machine.text();
+    Message reason = Message::tr("%1 alone had too few votes for quorum.", {survivor});
+    if (isServerLost)
+        reason = Message::tr("The quorum server was unreachable, so %1 lost quorum.", {survivor});
+    else if (m_context.hasQuorumServer)
+        reason = Message::tr("The quorum server gave no vote, so %1 lost quorum.", {survivor});
+    if (!m_separation.hitsBothNodes(LogEventKind::WatchdogExpired))
+        return {reason, {loss}};
+    return {isServerLost ? Message::tr("The quorum server was unreachable too, so both nodes lost "
+                                       "quorum, and their watchdogs reset them.")
+                         : Message::tr("Both nodes lost quorum, and their watchdogs reset them."),
+            LogEvents{loss} + m_separation.eventsOf(LogEventKind::WatchdogExpired).mid(0, 2), true};
+}
+
 void NodeIncident::classify(IncidentRecord &record,
                             const QList<IncidentRecord> &quorumServerLosses) const
 {
@@ -143,17 +160,10 @@ void NodeIncident::classify(IncidentRecord &record,
     } else if (const LogEvent *loss = lastingQuorumLoss()) {
         record.type = IncidentType::QuorumLost;
         record.title = Message::tr("Quorum lost");
-        const QString survivor = loss->machine.text();
         const IncidentRecord *server = firstOf(quorumServerLosses, [loss](const auto &item) {
             return item.from <= loss->at && (!item.until.isValid() || item.until >= loss->at);
         });
-        Message reason = Message::tr("%1 alone had too few votes for quorum.", {survivor});
-        if (server)
-            reason
-                = Message::tr("The quorum server was unreachable, so %1 lost quorum.", {survivor});
-        else if (m_context.hasQuorumServer)
-            reason = Message::tr("The quorum server gave no vote, so %1 lost quorum.", {survivor});
-        setCauseWithConsequence(record, {reason, {*loss}});
+        setCauseWithConsequence(record, consequenceOfQuorumLoss(*loss, server != nullptr));
         if (server)
             record.causeEvidence.prepend(server->causeEvidence.first());
     } else if (!failures.isEmpty()) {

@@ -217,7 +217,8 @@ void markCrashes(LogEvents &events)
             // The system logger also stops when it is upgraded.
             const bool halted = bootSession.last && bootSession.loggingStopped.isValid()
                 && bootSession.last->at - bootSession.loggingStopped <= loggerStopsLastWithin;
-            if (bootSession.last && !bootSession.stopped && !halted) {
+            if (bootSession.last && !bootSession.stopped && !halted
+                && !hasLeftOnRequest(event.machine, bootSession.last->at, events)) {
                 const bool isLastLine = bootSession.last->kind == LogEventKind::Alive
                     || event.at - bootSession.last->at <= 1h;
                 event.kind = LogEventKind::BootedAfterCrash;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/logs/replicationlosses.h"
 
+#include "core/incidents/logs/drbdquorumoutages.h"
 #include "core/incidents/logs/logtimeline.h"
 #include "core/model/facts/firstof.h"
 #include "core/parse/statedfaults.h"
@@ -152,8 +153,10 @@ QList<IncidentRecord> replicationLossesIn(const LogEvents &events,
     faults.removeIf([](const LogEvent &event) {
         return !reportsFaultEffect(event, FaultEffect::Disconnection);
     });
-    for (IncidentRecord &record : records)
+    for (IncidentRecord &record : records) {
         addDrbdFault(record, faults, context);
+        addDrbdQuorumOutages(record, events, context);
+    }
     return records;
 }
 } // namespace Core

@@ -174,6 +174,10 @@ void SeparationScanner::markUnclean(const LogEvent &event)
     RawSeparation *open = current();
     if (!open || !open->clean || event.at - open->opening.at > longestMembershipChange)
         return;
+    // Proxmox VE also recovers the guests of a node that was shut down through its fence state.
+    if (m_context.fencesByWatchdog && event.kind == LogEventKind::FenceRequested
+        && hasLeftOnRequest(event.node, open->opening.at, m_events))
+        return;
     open->clean = false;
     open->losses.first().clean = false;
     open->losses.first().lastSign = open->opening.at - m_context.token;
@@ -312,6 +316,13 @@ const LogEvent *Separation::statedFenceReason() const
             && !event.detail.contains(u"expectedly down")
             && !event.detail.contains(u"has not been seen");
     });
+}
+
+bool Separation::hitsBothNodes(LogEventKind eventKind) const
+{
+    const LogEvents found = eventsOf(eventKind);
+    return std::ranges::any_of(
+        found, [&found](const LogEvent &event) { return event.machine != found.first().machine; });
 }
 
 LogEvents Separation::eventsOf(LogEventKind eventKind) const

@@ -42,6 +42,7 @@ struct Separation {
                 std::chrono::seconds after) const;
     // The scheduler's decision to fence the node while it was still a member, or null.
     const LogEvent *statedFenceReason() const;
+    bool hitsBothNodes(LogEventKind eventKind) const;
     LogEvents eventsOf(LogEventKind eventKind) const; // between `from` and `until`
 };
 

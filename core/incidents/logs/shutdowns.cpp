@@ -71,6 +71,30 @@ std::optional<LogEvent> unfinishedShutdownOf(const Separation &separation, const
     return shutdown;
 }
 
+bool hasLeftOnRequest(const NodeName &node, const QDateTime &time, const LogEvents &events)
+{
+    using enum LogEventKind;
+    bool isRequested = false;
+    bool hasLeft = false;
+    for (const LogEvent &event :
+         eventsBetween(events, time - longestStuckShutdown, time + longestShutdown)) {
+        const bool isOwn = event.machine == node;
+        const bool isBack = event.kind == Together || (isOwn && isNodeRestart(event));
+        if (isBack && event.at > time)
+            break;
+        const bool isFailure = isOwn
+            ? event.kind == WatchdogExpired
+            : event.kind == TokenLost || event.kind == PeerFailed || event.kind == Fenced;
+        if (isBack || isFailure)
+            isRequested = hasLeft = false;
+        else if (event.kind == ShutdownRequested && nodeConcernedBy(event) == node)
+            isRequested = true;
+        else if (!isOwn && (event.kind == PeerLeft || event.kind == Alone))
+            hasLeft = isRequested;
+    }
+    return hasLeft;
+}
+
 bool hasShutdownAround(const QDateTime &time, const LogEvents &events)
 {
     return std::ranges::any_of(

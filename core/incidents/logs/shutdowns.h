@@ -17,6 +17,10 @@ QDateTime startOfShutdown(const Separation &separation, const LogEvents &events,
 // The line which shows that the lost node was being stopped.
 std::optional<LogEvent> unfinishedShutdownOf(const Separation &separation, const LogEvents &events,
                                              const QDateTime &notBefore);
+// Whether the node was asked to shut down before `time`, and its peer then saw it leave in order.
+// The node's own log may end before its cluster service does.
+bool hasLeftOnRequest(const NodeName &node, const QDateTime &time, const LogEvents &events);
+
 bool hasShutdownAround(const QDateTime &time, const LogEvents &events); // checks both nodes
 // Whether a departure without a lost token was nevertheless a failure: no shutdown was logged, and
 // the node reported a fatal fault just before, or the cluster tried to fence it afterwards.
