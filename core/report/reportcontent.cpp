@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/reportcontent.h"
 
+#include "core/incidents/guestrecovery.h"
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/replicarestarts.h"
 #include "core/report/keyfigures.h"
+#include "core/report/milestones.h"
 #include "core/report/outagechart.h"
 #include "core/report/recommendations.h"
 #include "core/report/topologysection.h"
@@ -108,7 +110,8 @@ private:
             return Message::tr("The incident on cluster %1 began on %2. Its end is unknown.",
                                {m_cluster, reportTime(m_incident.from)});
         }
-        const std::chrono::milliseconds length(m_incident.from.msecsTo(m_incident.until));
+        const std::chrono::milliseconds length(
+            m_incident.from.msecsTo(lastRecoveryTime(m_incident, m_incident.until)));
         return Message::tr(
             "The incident on cluster %1 began on %2 and lasted %3.",
             {m_cluster, reportTime(m_incident.from), MessageList{exactDuration(length)}});
@@ -280,6 +283,13 @@ private:
 
     void addTimeline()
     {
+        if (m_incident.timeline.size() > maxMilestones) {
+            QList<TimelineEntry> entries;
+            for (const Milestone &milestone : milestonesOf(m_incident))
+                entries << milestone.entry;
+            addSubsection(Message::tr("Milestones"));
+            addTable(entryTable(entries), {});
+        }
         addSubsection(Message::tr("Timeline"));
         addText(Message::tr("A measured time was observed or logged. An inferred time was derived "
                             "from other events."));

@@ -3,7 +3,9 @@
 #include "gui/incidents/chronologymodel.h"
 
 #include "core/incidents/incidentmerge.h"
+#include "core/model/facts/firstof.h"
 #include "core/report/keyfigures.h"
+#include "core/report/milestones.h"
 #include "gui/base/words.h"
 
 #include <algorithm>
@@ -20,9 +22,9 @@ TimelineEntry entryOfNote(const Core::IncidentNote &note, const Message &text)
     return {.at = note.at, .actor = Core::Actor::Person, .text = text, .source = note.author};
 }
 
-QList<TimelineEntry> entriesWithNotes(const Core::IncidentRecord &incident)
+QList<TimelineEntry> entriesWithNotes(QList<TimelineEntry> entries,
+                                      const Core::IncidentRecord &incident)
 {
-    QList<TimelineEntry> entries = Core::chronologyOf(incident);
     for (const Core::IncidentNote &note : incident.notes)
         entries << entryOfNote(note, Message::tr("Note: %1", {note.text}));
     if (incident.acknowledgement) {
@@ -49,7 +51,16 @@ QStringList ChronologyModel::headings() const
 
 void ChronologyModel::setIncident(const Core::IncidentRecord &incident)
 {
-    const QList<TimelineEntry> entries = entriesWithNotes(incident);
+    const bool isFolded = incident.timeline.size() > Core::maxMilestones;
+    const QList<Core::Milestone> milestones
+        = isFolded ? Core::milestonesOf(incident) : QList<Core::Milestone>();
+    QList<TimelineEntry> shown = isFolded ? QList<TimelineEntry>() : Core::chronologyOf(incident);
+    for (const Core::Milestone &milestone : milestones) {
+        shown << milestone.entry;
+        if (m_unfolded.contains(milestone.entry))
+            shown << milestone.details;
+    }
+    const QList<TimelineEntry> entries = entriesWithNotes(shown, incident);
     const QDate firstDay = incident.from.toLocalTime().date();
     QList<Row> rows;
     for (const TimelineEntry &entry : entries) {
@@ -58,15 +69,27 @@ void ChronologyModel::setIncident(const Core::IncidentRecord &incident)
                             ? Words::clock(entry.at)
                             : QLocale().toString(local, tr("d MMM HH:mm:ss")),
                         .order = entry.at};
+        QString event = eventCellText(entry, incident).simplified();
+        const Core::Milestone *milestone
+            = Core::firstWith(milestones, &Core::Milestone::entry, entry);
+        if (milestone && !milestone->details.isEmpty())
+            event = QStringLiteral("%1 %2 (%3)")
+                        .arg(QChar(m_unfolded.contains(entry) ? u'▾' : u'▸'), event,
+                             QString::number(milestone->details.size()));
         rows << Row{.key = incident.id + u'/' + QString::number(rows.size()),
                     .subject = {},
-                    .cells = {time, plainCell(eventCellText(entry, incident).simplified()),
-                              plainCell(Core::sourceOf(entry).simplified()),
+                    .cells = {time, plainCell(event), plainCell(Core::sourceOf(entry).simplified()),
                               plainCell(Core::rendered(Core::basisName(entry.basis)))}};
     }
     m_entries = entries;
     m_causeEvidence = incident.causeEvidence;
     setRows(rows);
+}
+
+void ChronologyModel::toggle(int row)
+{
+    if (!m_unfolded.removeOne(m_entries.value(row)))
+        m_unfolded << m_entries.value(row);
 }
 
 QString ChronologyModel::detailsAt(int row) const

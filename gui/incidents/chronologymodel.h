@@ -7,7 +7,8 @@
 
 namespace Gui
 {
-// The timeline of one incident, with its notes and its acknowledgement, oldest first.
+// The timeline of one incident, with its notes and its acknowledgement, oldest first. A long one is
+// folded under its milestones.
 class ChronologyModel : public RowModel
 {
     Q_OBJECT
@@ -19,6 +20,7 @@ public:
     void show(const ClusterView &, const ClusterSource &) override { }
     void setIncident(const Core::IncidentRecord &incident);
 
+    void toggle(int row); // folds or unfolds a milestone at the next setIncident()
     QDateTime timeAt(int row) const { return m_entries.value(row).at; }
     QString detailsAt(int row) const; // the whole text, the quoted evidence and the commands
     QList<int> secondaryColumns() const override { return {Basis, Source}; }
@@ -29,5 +31,6 @@ protected:
 private:
     QList<Core::TimelineEntry> m_entries;
     QList<Core::TimelineEntry> m_causeEvidence;
+    QList<Core::TimelineEntry> m_unfolded;
 };
 } // namespace Gui

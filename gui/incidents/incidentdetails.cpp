@@ -52,6 +52,10 @@ IncidentDetails::IncidentDetails(const Theme &theme, QWidget *parent)
         const QPoint row = m_table->visualRect(m_table->currentIndex()).center();
         m_scroll->ensureVisible(0, m_table->viewport()->mapTo(m_scroll->widget(), row).y(), 0, 20);
     });
+    connect(m_table, &QAbstractItemView::activated, this, [this](const QModelIndex &index) {
+        m_events->toggle(m_table->sourceRow(index.row()));
+        showEvents();
+    });
     connect(m_note, &QLineEdit::returnPressed, this, [this] {
         if (const QString text = m_note->text().trimmed(); !text.isEmpty())
             emit noteEntered(text);
@@ -84,12 +88,17 @@ void IncidentDetails::setIncident(const QString &cluster, const Core::IncidentRe
     m_incident = incident;
     m_header->setLive(!source.replay());
     m_note->setVisible(!source.replay());
-    m_events->setIncident(incident);
+    showEvents();
+    showFigures(source);
+    showSelectedEvent();
+}
+
+void IncidentDetails::showEvents()
+{
+    m_events->setIncident(m_incident);
     m_table->setMinimumHeight(m_table->horizontalHeader()->sizeHint().height() + 2
                               + std::max(m_events->rowCount(), minEventRows)
                                   * m_table->verticalHeader()->defaultSectionSize());
-    showFigures(source);
-    showSelectedEvent();
 }
 
 void IncidentDetails::refreshAges(ClusterSource &source)

@@ -41,6 +41,7 @@ signals:
     void replayRequested(const QStringList &files, const QDateTime &moment);
 
 private:
+    void showEvents();
     void showFigures(ClusterSource &source);
     void showSelectedEvent();
     int selectedRow() const; // -1 if no row is selected

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/incidents/incidentwords.h"
 
+#include "core/incidents/guestrecovery.h"
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/report/keyfigures.h"
@@ -33,8 +34,8 @@ QString IncidentWords::caption(const Core::IncidentRecord &incident, const QDate
     if (Core::hasUnknownEnd(incident))
         parts << tr("end unknown");
     else if (incident.until.isValid())
-        parts << Core::durationText(
-            std::chrono::milliseconds(incident.from.msecsTo(incident.until)));
+        parts << Core::durationText(std::chrono::milliseconds(
+            incident.from.msecsTo(Core::lastRecoveryTime(incident, incident.until))));
     else
         parts << tr("ongoing");
     if (incident.planned)

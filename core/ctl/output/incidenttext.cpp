@@ -4,11 +4,13 @@
 
 #include "core/base/messagejson.h"
 #include "core/ctl/output/texttable.h"
+#include "core/incidents/guestrecovery.h"
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentjson.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/replicarestarts.h"
 #include "core/report/keyfigures.h"
+#include "core/report/milestones.h"
 
 #include <QJsonArray>
 
@@ -69,6 +71,17 @@ QString incidentEntriesText(const QList<TimelineEntry> &entries)
             text += prefixedLines(command, u"      $ "_s);
     }
     return text;
+}
+
+QString milestonesText(const IncidentRecord &record)
+{
+    if (record.timeline.size() <= maxMilestones)
+        return {};
+    QList<QStringList> rows;
+    for (const Milestone &milestone : milestonesOf(record))
+        rows << QStringList{incidentTime(milestone.entry.at, milestone.entry.basis),
+                            rendered(milestone.entry.text).simplified()};
+    return textTable(rows, u"  "_s);
 }
 
 QString endedOutageDuration(const IncidentOutage &outage)
@@ -174,7 +187,8 @@ QString incidentListText(const QList<IncidentRecord> &records)
                              rendered(Message::tr("Incident"))}};
     for (const IncidentRecord &record : records)
         rows << QStringList{record.id, incidentTime(record.from),
-                            hasDuration(record) ? incidentDuration(record.from, record.until)
+                            hasDuration(record) ? incidentDuration(
+                                record.from, lastRecoveryTime(record, record.until))
                                                 : u"-"_s,
                             incidentStatus(record), rendered(record.title).simplified()};
     return textTable(rows);
@@ -186,10 +200,12 @@ QString incidentText(const IncidentRecord &record)
                              {rendered(Message::tr("Status")), incidentStatus(record)},
                              {rendered(Message::tr("Start")), incidentTime(record.from)}};
     if (hasDuration(record))
-        facts << QStringList{rendered(Message::tr("End")), incidentTime(record.until)}
+        facts << QStringList{rendered(Message::tr("End")),
+                             incidentTime(lastRecoveryTime(record, record.until))}
               << QStringList{rendered(Message::tr("Duration")),
-                             incidentDuration(record.from, record.until)};
+                             incidentDuration(record.from, lastRecoveryTime(record, record.until))};
     return rendered(record.title) + u'\n' + textTable(facts, u"  "_s)
+        + incidentSection(Message::tr("Milestones"), milestonesText(record))
         + incidentSection(Message::tr("Likely cause"),
                           prefixedLines(rendered(record.cause), u"  "_s)
                               + incidentEntriesText(record.causeEvidence))
