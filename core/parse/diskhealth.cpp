@@ -11,16 +11,17 @@ Expected<SmartStatus> parseDiskHealth(QByteArrayView text)
     return parsed([text] {
         SmartStatus status;
         for (Lines lines(text); lines.nextNonBlank();) {
-            lines.limit(status.failingDisks.size() + status.unresponsiveDisks.size());
+            lines.limit(status.disks.size());
             Cursor cursor = lines.cursor();
             const QByteArrayView disk = cursor.word();
             cursor.skipBlanks();
-            if (cursor.rest() == QByteArrayView("failing"))
-                status.failingDisks << QString::fromUtf8(disk);
-            else if (cursor.rest() == QByteArrayView("unresponsive"))
-                status.unresponsiveDisks << QString::fromUtf8(disk);
-            else if (!isOneOf(cursor.rest(), "passed|unknown"))
+            const QString name = QString::fromUtf8(cursor.word());
+            const auto state = stateFromName<SmartState>(name);
+            if (word(state) != name)
                 throw cursor.failure(Message::tr("the SMART status of a disk"));
+            cursor.skipBlanks();
+            status.disks << SmartDisk{QString::fromUtf8(disk), state,
+                                      QString::fromUtf8(cursor.word())};
         }
         return status;
     });

@@ -124,6 +124,9 @@ Expected<PveUsage> parsePveUsage(QByteArrayView text)
             Cursor cursor = lines.cursor();
             if (cursor.skip("storage ")) {
                 usage.activeStorages << QString::fromUtf8(cursor.word());
+                if (!cursor.atEnd())
+                    usage.usedPercent.insert(usage.activeStorages.last(),
+                                             cursor.readRequired<int>());
             } else if (cursor.skip("memory ")) {
                 const int guest = cursor.readRequired<int>();
                 usage.containerMemory.insert(guest,

@@ -150,15 +150,16 @@ GuestStartup withPendingLines(int guest, const GuestFileSections &file)
 
 Storage storageInSection(const PveSection &section)
 {
-    return {.id = section.name,
-            .type = section.type,
-            .volumeGroup = section.value("vgname"),
-            .shared = section.isTrue("shared"),
-            .nodes = section.nodes(),
-            .disabled = section.isTrue("disable"),
-            .dataset = section.type == u"zfspool" ? section.value("pool") : QString(),
-            .contents
-            = section.value("content").replace(u' ', u',').split(u',', Qt::SkipEmptyParts)};
+    return {
+        .id = section.name,
+        .type = section.type,
+        .volumeGroup = section.value("vgname"),
+        .shared = section.isTrue("shared"),
+        .nodes = section.nodes(),
+        .disabled = section.isTrue("disable"),
+        .dataset = section.type == u"zfspool" ? section.value("pool") : QString(),
+        .contents = section.value("content").replace(u' ', u',').split(u',', Qt::SkipEmptyParts),
+        .controllers = section.value("controller").remove(u' ').split(u',', Qt::SkipEmptyParts)};
 }
 
 void takeReplicationJobs(GuestStorage &found, const QList<PveSection> &sections)

@@ -150,6 +150,8 @@ private:
             m_fencer.watchdogTimeout = nonZero ? value : QString();
         else if (name == u"stonith-action" || name == u"fencing-action")
             m_leavesNodeOff = value != u"reboot";
+        else if (name == u"stonith-timeout" || name == u"fencing-timeout")
+            m_fencer.fenceTimeout = value;
         else if (name == u"priority-fencing-delay")
             m_fencer.priorityDelay = nonZero ? value : QString();
         else if (name == u"transition-delay")

@@ -5,6 +5,8 @@
 #include "core/base/nodescript.h"
 #include "core/parse/diskhealth.h"
 #include "core/parse/hostreport.h"
+#include "core/parse/nodestorage.h"
+#include "core/parse/sbd.h"
 #include "core/provider/answers.h"
 
 namespace Core
@@ -37,6 +39,27 @@ QList<Probe> hostProbes(const MachineContext &context)
     smart.period = 30min; // the same as smartd
     smart.timeout = 28s; // the script gives a disk 20 s
     smart.facts = parseFacts<parseDiskHealth>;
-    return {probe, smart};
+    Probe storage = probe;
+    storage.id = ProbeId(u"node-storage"_s);
+    storage.source = u"df, /proc/mdstat"_s;
+    storage.script
+        = "root=" + quoted(context.rootPrefix) + '\n' + nodeScript(u"node-storage.sh"_s).toUtf8();
+    storage.period = 60s;
+    storage.facts = parseFacts<parseNodeStorage>;
+    return {probe, storage, smart};
+}
+
+QList<Probe> sbdProbes(const MachineContext &context)
+{
+    Probe probe;
+    probe.id = ProbeId(u"sbd"_s);
+    probe.source = u"sbd dump"_s;
+    probe.script
+        = "root=" + quoted(context.rootPrefix) + '\n' + nodeScript(u"sbd-status.sh"_s).toUtf8();
+    probe.period = 60s;
+    probe.timeout = 28s; // the script gives each of three devices 8 s
+    probe.channel = ProbeChannel::Heavy;
+    probe.facts = parseFacts<parseSbdStatus>;
+    return {probe};
 }
 } // namespace Core

@@ -9,4 +9,5 @@ namespace Core
 // The script whose output parseHostSettings() reads. `root` precedes every path.
 QByteArray hostSettingsScript(const QString &root = {});
 QList<Probe> hostProbes(const MachineContext &context);
+QList<Probe> sbdProbes(const MachineContext &context);
 } // namespace Core

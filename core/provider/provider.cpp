@@ -59,6 +59,7 @@ QList<Provider> machineProviders()
         // A simulated machine has no operating system of its own.
         {u"host"_s, {}, {u"/proc/self"_s}, {}, hostProbes},
         {u"jobs"_s, {}, {u"/var/run"_s}, {}, jobProbes},
+        {u"sbd"_s, {}, {u"/etc/default/sbd"_s, u"/etc/sysconfig/sbd"_s}, {}, sbdProbes},
     };
 }
 } // namespace Core

@@ -52,7 +52,8 @@ QList<Probe> privilegedProbesOf(const SetupState &state, const NodeName &machine
         for (const Probe &probe : provider->probes({machine, MachineKind::Node, {}})) {
             const bool readsPve = provider->id == u"proxmoxve" || provider->id == u"qm"
                 || probe.id.text() == u"corosync-conf";
-            if ((isPve && readsPve) || probe.id.text() == u"disk-health")
+            if ((isPve && readsPve) || probe.id.text() == u"disk-health"
+                || (!isPve && provider->id == u"sbd"))
                 probes << probe;
         }
     }

@@ -60,7 +60,12 @@ StageReport checkServers(const SetupState &state)
 void planServers(const StageRequest &request, ActionPlan &plan)
 {
     plan.title = Message::tr("Install the cluster packages");
-    plan.steps = installSteps(request.state, clusterPackages);
+    QList<Package> packages = clusterPackages;
+    const auto hasPhysicalDisk
+        = [&request](const NodeName &node) { return request.state.of(node).has("smart-disk"); };
+    if (std::ranges::any_of(request.state.spec.nodeNames(), hasPhysicalDisk))
+        packages << Package{"smartmontools", "smartctl"};
+    plan.steps = installSteps(request.state, packages);
 }
 
 std::vector<Step> allServerSteps(const SetupSpec &spec)

@@ -2,27 +2,41 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Prints "DISK passed", "DISK failing", "DISK unresponsive" or "DISK unknown" for each physical disk,
-# by its SMART status. A sleeping disk is not woken. $d is /sys/block.
+# Prints "DISK STATE SERIAL" for each physical disk, by its SMART status. STATE is passed, failing,
+# unresponsive, asleep, no-tool or unknown. A sleeping disk is not woken. $d is /sys/block.
 #
 # No signal ends a smartctl that waits for a hanging disk. So the disks are queried in parallel, and
 # the time limit is on a shell that holds the only pipe to its smartctl.
 #
 # shellcheck disable=SC2016 # the inner shell expands its own script
 # Inputs: d
-command -v smartctl >/dev/null || exit 0
-# Bit 3 of the exit status is set for ATA, SCSI and NVMe disks alike; their wording differs.
-check='report=$(smartctl -H -n standby "/dev/$1" 2>&1 </dev/null)
-case $(($? & 8)):$report in
-8:*) echo "$1 failing" ;;
-*"test result: PASSED"* | *"Health Status: OK"*) echo "$1 passed" ;;
-*) echo "$1 unknown" ;;
-esac'
+disks=
 for disk in "$d"/sd* "$d"/nvme*; do
- [ -e "$disk/device" ] || continue
- name=${disk##*/}
- {
-  timeout 20 sh -c "$check" sh "$name"
-  case $? in 0) ;; 124) echo "$name unresponsive" ;; *) echo "$name unknown" ;; esac
- } &
+  [ ! -e "$disk/device" ] || disks="$disks ${disk##*/}"
+done
+[ -n "$disks" ] || exit 0
+if ! command -v smartctl >/dev/null; then
+  for name in $disks; do echo "$name no-tool"; done
+  exit 0
+fi
+# A disk behind a controller is named DEVICE:TYPE. Unlike --scan-open, --scan opens no disk.
+hidden=$(timeout 5 smartctl --scan 2>/dev/null </dev/null |
+  sed -n 's|^/dev/\([a-z0-9/]*\) -d \([a-z0-9+]*,[0-9,]*\) .*|\1:\2|p')
+export hidden
+# Bit 3 of the exit status is set for ATA, SCSI and NVMe disks alike; their wording differs.
+check='case $1 in *:*) type="-d ${1#*:}" ;; *) type= ;; esac
+report=$(smartctl -i -H -n standby $type "/dev/${1%%:*}" 2>&1 </dev/null)
+case $(($? & 8)):$report in
+8:*) state=failing ;;
+*"test result: PASSED"* | *"Health Status: OK"*) state=passed ;;
+*"Device is in "*" mode"*) state=asleep ;;
+*"-d megaraid,N"*) [ -z "$hidden" ] || exit 0; state=unknown ;;
+*) state=unknown ;;
+esac
+echo "$1 $state $(printf "%s\n" "$report" | sed -n "s/^Serial [Nn]umber: *//p" | tr -cd A-Za-z0-9_-)"'
+for name in $disks $hidden; do
+  {
+    timeout 20 sh -c "$check" sh "$name"
+    case $? in 0) ;; 124) echo "$name unresponsive" ;; *) echo "$name unknown" ;; esac
+  } &
 done | sort

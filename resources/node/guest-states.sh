@@ -4,6 +4,7 @@
 #
 # Prints QEMU's own state for each VM, this node's active storages, and the memory that each container
 # uses, in steps of 128 MiB so that the output rarely changes. $f is /etc/pve/.rrd and $node this node's name.
+# A storage that is at least 90 % full is followed by that percentage.
 # For this node's guests, it also prints "load ID CPU MEMORY UPTIME": percentages in steps of 5, and
 # seconds rounded down to the unit that is displayed.
 #
@@ -34,5 +35,8 @@ BEGIN {
  if ((name in isHere) && $2 + 0 > 0 && $8 ~ /^[0-9]/ && $9 + 0 > 0 && $10 ~ /^[0-9]/)
   print "load " name " " floorTo(100 * $8, 5) " " floorTo(100 * $10 / $9, 5) " " floorTo($2, $2 + 0 < 7200 ? 60 : $2 + 0 < 172800 ? 3600 : 86400)
 }
-/^(pve2-storage\/|pve-storage-)/ && index(name, node "/") == 1 && isRecent($2) { print "storage " substr(name, length(node) + 2) }
+/^(pve2-storage\/|pve-storage-)/ && index(name, node "/") == 1 && isRecent($2) {
+  used = $3 + 0 > 0 ? int(100 * $4 / $3) : 0
+  print "storage " substr(name, length(node) + 2) (used < 90 ? "" : " " used)
+}
 END { if (!reports) { print "pvestatd is silent" | "cat >&2"; exit 1 } }' "$f"

@@ -7,7 +7,7 @@
 set --
 for f in storage.cfg replication.cfg; do [ -e $f ] && set -- "$@" $f; done
 if [ $# -gt 0 ]; then
- grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|pool|content|nodes|target|schedule|remove_job)[[:blank:]]|comment binome-[a-z]+$|(shared|disable)([[:blank:]]|$)))' "$@"
+ grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|pool|controller|content|nodes|target|schedule|remove_job)[[:blank:]]|comment binome-[a-z]+$|(shared|disable)([[:blank:]]|$)))' "$@"
  [ $? -lt 2 ] || exit 1
 fi
 set --

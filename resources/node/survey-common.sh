@@ -22,6 +22,9 @@ fact system "$(. /etc/os-release && echo "$ID $VERSION_ID")"
 holds systemd test -d /run/systemd/system
 [ -z "$(dpkg --audit)" ] || fact unfinished-packages yes
 for program in apt-get corosync-quorumtool pacemakerd crm_mon fence_ipmilan ipmitool \
-    corosync-qdevice-net-certutil corosync-qnetd-tool sudo; do
+    corosync-qdevice-net-certutil corosync-qnetd-tool smartctl sudo; do
   ! command -v $program >/dev/null || fact program $program
+done
+for disk in /sys/block/sd* /sys/block/nvme*; do
+  [ ! -e "$disk/device" ] || fact smart-disk "${disk##*/}"
 done

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/diskhealth.h"
 #include "core/parse/hostreport.h"
+#include "core/parse/nodestorage.h"
+#include "core/parse/sbd.h"
 #include "core/setup/alerttargets.h"
 #include "core/setup/stages.h"
 #include "core/stack/corosync/corosyncrestart.h"
@@ -53,6 +56,26 @@ private slots:
             }
         }
         QVERIFY(accepted > 0 && accepted < 200);
+    }
+
+    void survivesDamagedStorageReports()
+    {
+        QRandomGenerator random(20'270'102);
+        int accepted = 0;
+        for (int round = 0; round < 200; ++round) {
+            const auto damaged
+                = [&random](const QByteArray &text) { return mutated(text.repeated(9), random); };
+            accepted
+                += int(parseNodeStorage(damaged("volume / 95 64 ro\nraid md0 U_\nlinstor 8.3\n"))
+                           .has_value());
+            accepted += int(
+                parseDiskHealth(damaged("sda failing Z1\nbus/0:megaraid,1 asleep\n")).has_value());
+            accepted
+                += int(parseSbdStatus(
+                           damaged("running\nwatchdog 5\ndevice /a\nheader-msgwait 9\nslot a\n"))
+                           .has_value());
+        }
+        QVERIFY(accepted > 0 && accepted < 600);
     }
 
     void everyPlanIsBlockedOrVerifiable()

@@ -23,7 +23,7 @@ struct ClusterSnapshot {
         configuration; // from the machine that reported the highest version
     DuplicateGuests doubled; // also derived by applied()
     const ClusterKind *kind = nullptr; // from the nodes' providers; read it with kindOf()
-    QStringList acceptedRisks = {}; // from the profile; see riskId()
+    QStringList acceptedRisks = {}; // see riskId()
     QStringList acceptedSettings = {}; // checked by a user; see settingId()
     friend bool operator==(const ClusterSnapshot &a, const ClusterSnapshot &b)
     {

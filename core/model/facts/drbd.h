@@ -124,6 +124,7 @@ struct DrbdResource {
     QList<DrbdPeer> peers; // exactly one in DRBD 8
     LineRange lines; // its position in /proc/drbd
     Bytes size; // 0 if not reported, as with /proc/drbd
+    bool lacksQuorum = false; // DRBD 9's own quorum
     friend bool operator==(const DrbdResource &, const DrbdResource &) = default;
 };
 
@@ -137,6 +138,7 @@ struct DrbdStatus {
     // True for DRBD 9, whose /proc/drbd lists no devices even if there are some.
     bool stub = false;
     QList<DrbdResource> resources;
+    QList<DrbdResource> clients = {}; // the volumes that have no disk here, on purpose
     friend bool operator==(const DrbdStatus &, const DrbdStatus &) = default;
 };
 

@@ -79,6 +79,7 @@ DrbdResource toDrbd8Volume(const Drbd9Resource &drbd9State, const Drbd9Volume &l
     side.minor = localVolume.minor;
     side.role = drbd9State.role;
     side.disk = localVolume.disk;
+    side.lacksQuorum = localVolume.quorum == false;
     side.size = localVolume.size.value_or(Bytes());
     for (const Drbd9Peer &peer : drbd9State.peers) {
         for (const Drbd9PeerVolume &volume : peer.volumes) {
@@ -105,8 +106,7 @@ DrbdStatus drbdStatusOf(const Drbd9Status &drbd9State)
     status.version = QStringLiteral("9");
     for (const Drbd9Resource &resource : drbd9State) {
         for (const Drbd9Volume &volume : resource.volumes) {
-            if (!volume.client)
-                status.resources << toDrbd8Volume(resource, volume);
+            (volume.client ? status.clients : status.resources) << toDrbd8Volume(resource, volume);
         }
     }
     return status;

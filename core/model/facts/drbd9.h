@@ -112,7 +112,7 @@ struct Drbd9Resource {
 using Drbd9Status = QList<Drbd9Resource>;
 
 // Converts to the DRBD 8 form that all replication views use: one entry per volume, with the peers
-// that hold a replica first. Volumes that this node uses as a diskless client are omitted.
+// that hold a replica first. Volumes that this node uses as a diskless client are listed apart.
 DrbdStatus drbdStatusOf(const Drbd9Status &drbd9State);
 
 constexpr auto drbd9Connection = stateFromName<Drbd9Connection>;

@@ -15,6 +15,7 @@
 #include "core/model/facts/hostsettings.h"
 #include "core/model/facts/job.h"
 #include "core/model/facts/linkstats.h"
+#include "core/model/facts/nodestorage.h"
 #include "core/model/facts/pacemakerconfig.h"
 #include "core/model/facts/pacemakerfencer.h"
 #include "core/model/facts/pacemakersimulation.h"
@@ -23,6 +24,7 @@
 #include "core/model/facts/pvehistory.h"
 #include "core/model/facts/pvemodes.h"
 #include "core/model/facts/repairrecord.h"
+#include "core/model/facts/sbd.h"
 #include "core/model/facts/service.h"
 #include "core/model/facts/smartstatus.h"
 #include "core/model/facts/splitpolicy.h"
@@ -287,6 +289,8 @@ struct Machine {
     Observed<IscsiTargets> iscsiTargets;
     Observed<HostSettings> hostSettings;
     Observed<SmartStatus> smart;
+    Observed<NodeStorage> nodeStorage;
+    Observed<SbdStatus> sbd;
     Views<BmcState> bmc; // this machine's BMC, by observer
     std::optional<PowerRequest> order; // kept until the machine responds again
     QMap<int, double> moves; // outgoing migrations started by this console, by guest: 0 to 1

@@ -148,14 +148,6 @@ HaStatus haStatusOf(const PacemakerStatus &reported)
         service.name = ServiceName(resource.id);
         service.guest = idFromGuestName(resource.id);
         service.state = genericServiceState(resource);
-        // Pacemaker lists a resource as active after its start has failed, until it has stopped it.
-        const auto isItsStart = [&resource](const PacemakerFailure &failure) {
-            return failure.task == u"start" && failure.resource == resource.id
-                && resource.nodes.contains(failure.node);
-        };
-        if (resource.failed && service.state != ServiceState::Failed
-            && std::ranges::any_of(reported.failures, isItsStart))
-            service.state = ServiceState::Starting;
         // A failed resource keeps its last role. crm_mon's text output says FAILED instead.
         service.nativeState = resource.failed ? QStringLiteral("FAILED") : word(resource.role);
         if (!resource.nodes.isEmpty())

@@ -39,6 +39,7 @@ struct PacemakerFencer {
     QString priorityDelay;
     QString transitionDelay;
     QString ownBmcAddress; // read in-band on the node; empty if unavailable
+    QString fenceTimeout; // raw stonith-timeout; empty for the default
     friend bool operator==(const PacemakerFencer &, const PacemakerFencer &) = default;
 };
 } // namespace Core

@@ -103,6 +103,8 @@ constexpr std::tuple factMembers{&Machine::quorum,
                                  &Machine::iscsiTargets,
                                  &Machine::hostSettings,
                                  &Machine::smart,
+                                 &Machine::nodeStorage,
+                                 &Machine::sbd,
                                  &Machine::pacemakerPredictions,
                                  &Machine::pacemakerFencer,
                                  &Machine::pacemakerConfig};

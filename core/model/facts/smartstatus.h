@@ -2,14 +2,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/facts/statewords.h"
+
 #include <QStringList>
 
 namespace Core
 {
+enum class SmartState : quint8 { Unknown, Passed, Failing, Unresponsive, Asleep, NoTool };
+template <>
+inline constexpr auto enumWords<SmartState> = std::array{"unknown",      "passed", "failing",
+                                                         "unresponsive", "asleep", "no-tool"};
+
+struct SmartDisk {
+    QString name; // "sda", or "bus/0:megaraid,1" behind a controller
+    SmartState state = SmartState::Unknown;
+    QString serial = {}; // empty if the disk did not report it
+    friend bool operator==(const SmartDisk &, const SmartDisk &) = default;
+};
+
 // The SMART self-assessment of a node's disks.
 struct SmartStatus {
-    QStringList failingDisks; // "sda"
-    QStringList unresponsiveDisks = {}; // smartctl timed out
+    QList<SmartDisk> disks;
     friend bool operator==(const SmartStatus &, const SmartStatus &) = default;
 };
 } // namespace Core

@@ -24,6 +24,7 @@ struct Storage {
     bool disabled = false;
     QString dataset = {}; // "zfspool" only: "rpool/data"
     QStringList contents = {}; // "images", "rootdir"; empty if not reported
+    QStringList controllers = {}; // "drbd" only: the addresses of the LINSTOR controllers
     friend bool operator==(const Storage &, const Storage &) = default;
 };
 // Whether the storage is marked as shared or has a type that is always shared. This is the rule

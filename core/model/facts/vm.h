@@ -94,6 +94,7 @@ struct PveUsage {
     // Memory in use, rounded up, for all containers of the cluster.
     QMap<int, Bytes> containerMemory;
     QMap<int, GuestLoad> loads = {}; // for the guests on the queried node
+    QMap<QString, int> usedPercent = {}; // of the storages that are at least 90 % full
     friend bool operator==(const PveUsage &, const PveUsage &) = default;
 };
 } // namespace Core

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/diskproblems.h"
 
+#include "core/base/shortlist.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 
 #include <algorithm>
@@ -26,27 +28,38 @@ Message nextStepForPool(PoolState state, const QList<Argument> &poolAndNode)
     return Message::tr("Run “zpool status %1” on %2", poolAndNode);
 }
 
-Problem smartProblem(const Machine &node, const QString &disk, const char *title,
+QString smartctlOperands(const QString &disk)
+{
+    return QString(disk).replace(u':', u" -d "_s);
+}
+
+// A disk can get another name at each boot, so its serial number identifies it.
+Problem smartProblem(const Machine &node, const SmartDisk &disk, const char *title,
                      const Message &consequence)
 {
-    const QList<Argument> names{disk, node.name.text()};
+    const QString onNode = u'@' + node.name.text();
+    const bool hasSerial = !disk.serial.isEmpty();
+    const QList<Argument> names{hasSerial ? u"%1 (%2)"_s.arg(disk.name, disk.serial) : disk.name,
+                                node.name.text()};
     return {.kind = ProblemKind::DiskFailing,
-            .subject = disk + u'@' + node.name.text(),
+            .subject = (hasSerial ? disk.serial : disk.name) + onNode,
             .verdict = VerdictKind::Data,
             .title = message(title, names),
             .consequence = consequence,
             .evidence = {node.smart.evidence},
-            .nextStep = Message::tr("Run “smartctl -a /dev/%1” on %2, and replace the disk", names),
-            .node = node.name};
+            .nextStep = Message::tr("Run “smartctl -a /dev/%1” on %2, and replace the disk",
+                                    {smartctlOperands(disk.name), node.name.text()}),
+            .node = node.name,
+            .formerSubject = hasSerial ? QString(disk.name + onNode) : QString()};
 }
 
-Problem uncheckedDisksAdvice(const Machine &node)
+Problem uncheckedDisksAdvice(const Machine &node, const Message &reason)
 {
     return {.kind = ProblemKind::DiskFailing,
             .subject = node.name.text(),
             .state = VerdictState::Ok,
             .title = Message::tr("SMART status unknown on %1", {node.name.text()}),
-            .consequence = node.smart.error->what,
+            .consequence = reason,
             .evidence = {node.smart.evidence},
             .nextStep = Message::tr("Run “smartctl -H” on each disk of %1", {node.name.text()}),
             .node = node.name,
@@ -73,8 +86,7 @@ Problems poolProblems(QList<PoolStatus> pools)
     return problems;
 }
 
-// The last result counts until there is a new one. A failing disk that stops responding keeps the
-// id of its problem.
+// The last result counts until there is a new one.
 Problems failingDiskProblems(const ClusterSnapshot &snapshot)
 {
     Problems problems;
@@ -82,15 +94,28 @@ Problems failingDiskProblems(const ClusterSnapshot &snapshot)
         if (!isMachineReachable(node))
             continue;
         const SmartStatus status = node.smart.value.value_or(SmartStatus());
-        for (const QString &disk : status.failingDisks)
-            problems << smartProblem(node, disk, QT_TRANSLATE_NOOP("Core", "Disk %1 failing on %2"),
-                                     Message::tr("it has failed its SMART health check"));
-        for (const QString &disk : status.unresponsiveDisks)
-            problems << smartProblem(node, disk,
-                                     QT_TRANSLATE_NOOP("Core", "Disk %1 unresponsive on %2"),
-                                     Message::tr("its SMART health check timed out"));
-        if (node.smart.error && node.smart.error->kind == ErrorKind::Timeout)
-            problems << uncheckedDisksAdvice(node);
+        QStringList unread;
+        for (const SmartDisk &disk : status.disks) {
+            if (disk.state == SmartState::Failing)
+                problems << smartProblem(node, disk,
+                                         QT_TRANSLATE_NOOP("Core", "Disk %1 failing on %2"),
+                                         Message::tr("it has failed its SMART health check"));
+            else if (disk.state == SmartState::Unresponsive)
+                problems << smartProblem(node, disk,
+                                         QT_TRANSLATE_NOOP("Core", "Disk %1 unresponsive on %2"),
+                                         Message::tr("its SMART health check timed out"));
+            else if (disk.state == SmartState::Unknown)
+                unread << disk.name;
+        }
+        if (node.smart.error && node.smart.error->kind == ErrorKind::Timeout) {
+            problems << uncheckedDisksAdvice(node, node.smart.error->what);
+        } else if (firstWith(status.disks, &SmartDisk::state, SmartState::NoTool)) {
+            problems << uncheckedDisksAdvice(node, Message::tr("smartctl is not installed"));
+            problems.last().nextStep = Message::tr("Install the package smartmontools");
+        } else if (!unread.isEmpty()) {
+            problems << uncheckedDisksAdvice(
+                node, Message::tr("smartctl reports no status for %1", {shortList(unread)}));
+        }
     }
     return problems;
 }

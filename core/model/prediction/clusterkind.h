@@ -90,7 +90,9 @@ public:
     Consequence withoutQuorum(const NodeName &node) const;
 
     // Problems that the stack's own tools do not flag.
-    virtual QList<Finding> findings(const ClusterSnapshot &) const { return {}; }
+    virtual Problems checks(const ClusterSnapshot &) const { return {}; }
+    // Adds the stack's own description, evidence and start time to a maintenance problem.
+    virtual void describeMaintenance(Problem &, const ClusterSnapshot &) const { }
     // Whether the HA manager reports the node in maintenance, and so starts nothing on it.
     virtual bool isInMaintenance(const NodeName &, const ClusterSnapshot &) const { return false; }
     // Whether the node is a member that may run no resource. Maintenance mode takes precedence.
@@ -171,6 +173,8 @@ public:
     virtual Consequence memory(const QList<GuestView> &guests, const NodeName &to,
                                const Takeover &takeover, const ClusterSnapshot &snapshot) const = 0;
 
+    // Whether the loss of a BMC can matter in this cluster.
+    virtual bool reliesOnBmcs(const ClusterSnapshot &) const { return fencesByBmc(); }
     // If false, guests restart even though their node was not fenced.
     virtual bool requiresFencing(const NodeName & /*by*/, const ClusterSnapshot &) const
     {

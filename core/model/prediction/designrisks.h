@@ -13,7 +13,7 @@ QList<Prediction> designRisksOf(const QList<Prediction> &single, const ClusterSn
                                 const QList<ReplicationView> &copies);
 int openRiskCount(const QList<Prediction> &risks);
 
-// The name under which the profile stores an accepted risk: "node-power+bmc:node1".
+// The subject of the risk's problem: "node-power+bmc:node1".
 QString riskId(const QList<Failure> &failures);
 // Every id that a cluster with these nodes can have.
 QStringList possibleRiskIds(const QList<NodeName> &nodes);

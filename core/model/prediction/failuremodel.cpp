@@ -46,7 +46,7 @@ QList<Failure> FailureModel::single() const
             continue;
         all << Failure{FailureKind::Hang, name} << Failure{FailureKind::PowerLoss, name}
             << Failure{FailureKind::Network, name};
-        if (m_kind.fencesByBmc())
+        if (m_kind.reliesOnBmcs(m_snapshot))
             bmcs << Failure{FailureKind::Bmc, name};
     }
     if (disk)
@@ -121,8 +121,15 @@ void FailureModel::predictWithBothNodes(Prediction &prediction, const LostParts 
         predictClusterLinkLoss(prediction);
     if (!loss.withoutUserNetwork.isEmpty())
         predictClientNetworkLoss(prediction, loss.withoutUserNetwork);
-    if (loss.link)
+    if (loss.link) {
         predictReplicationCut(prediction, m_guests, m_copies, m_takeover, m_snapshot);
+        setGuestOutcomes(prediction, [&](const GuestView &guest, GuestFate &fate) {
+            if (const std::optional<GuestFate> noDisk = m_takeover.effectOfPeerLossOn(guest)) {
+                copyGuestOutcome(fate, *noDisk);
+                prediction.designRisk = false;
+            }
+        });
+    }
     for (const NodeName &node : loss.bmcs)
         prediction.timeline << timelineEntry(
             VerdictState::Ok, "rule 9",

@@ -273,6 +273,9 @@ void NodeLoss::predictFailover(Prediction &prediction, const SurvivorChecks &che
         prediction.timeline << checks.memory;
     const bool stalled = checks.requiresFencing && checks.fencing.state == VerdictState::Warning;
     setGuestOutcomes(prediction, [&](const GuestView &guest, GuestFate &fate) {
+        if (const auto noDisk
+            = fate.fate == Fate::GoesOn ? m_takeover.effectOfPeerLossOn(guest) : std::nullopt)
+            copyGuestOutcome(fate, *noDisk);
         if (stalled || fate.fate != Fate::GoesOn)
             return;
         if (const std::optional<GuestFate> effect

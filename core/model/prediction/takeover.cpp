@@ -3,6 +3,7 @@
 #include "core/model/prediction/takeover.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/pacemakerdependencies.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/divergence.h"
 #include "core/model/health/drbdfencing.h"
@@ -10,6 +11,7 @@
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/verdicts.h"
+#include "core/model/prediction/drbd9survival.h"
 #include "core/model/prediction/guestfit.h"
 #include "core/model/prediction/memorycheck.h"
 #include "core/model/prediction/nodeprovisions.h"
@@ -52,35 +54,12 @@ GuestFate restartOutcome(const GuestView &guest, Message why)
             .rule = QStringLiteral("rule 13")};
 }
 
-// DRBD 9 refuses to write without its own quorum, whatever the cluster decides.
-void checkDrbdQuorum(GuestFate &fate, const Machine &machine, const DrbdResource &side)
+void worsenOutcome(GuestFate &fate, const std::optional<GuestFate> &obstacle)
 {
-    if (!machine.drbd.value->version.startsWith(u'9'))
+    if (!obstacle)
         return;
-    const QList<Argument> names{side.name.text(), machine.name.text()};
-    const DrbdConfig *files = freshFact(machine, machine.drbdConfig);
-    const DrbdResourceConfig *resource = files ? resourceNamed(*files, side.name) : nullptr;
-    if (!resource)
-        return worsenOutcome(
-            fate, Fate::Unknown, "rule 20",
-            QT_TRANSLATE_NOOP("Core", "%2 has not reported the DRBD quorum setting of %1"), names);
-    fate.evidence << machine.drbdConfig.evidence;
-    const DrbdSetting *quorum = settingOf(*resource, QStringLiteral("options/quorum"));
-    if (!quorum)
-        return;
-    const qsizetype voters = side.peers.size() + 1;
-    qsizetype needed = quorum->value.toInt(); // 0 for "off"
-    if (quorum->value == u"majority")
-        needed = voters / 2 + 1;
-    else if (quorum->value == u"all")
-        needed = voters;
-    // The first peer is the other node; further ones are tiebreakers.
-    const qsizetype left = 1 + std::ranges::count_if(side.peers.mid(1), [](const DrbdPeer &peer) {
-                               return isConnected(peer.connection);
-                           });
-    if (left < needed)
-        worsenOutcome(fate, Fate::StaysDown, "rule 20",
-                      QT_TRANSLATE_NOOP("Core", "%1 loses its DRBD quorum on %2"), names);
+    fate.evidence << obstacle->evidence;
+    worsenOutcome(fate, obstacle->fate, "rule 20", obstacle->why.source, obstacle->why.args);
 }
 
 bool mayUseResource(const GuestView &guest, const ReplicationView &copy,
@@ -182,7 +161,7 @@ void Takeover::checkDrbdReplica(GuestFate &fate, const ReplicationView &copy, co
             fate, Fate::StaysDown, "rule 20",
             QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: no guest can start from it"),
             {name, word(side->role), to.text()});
-    checkDrbdQuorum(fate, machine, *side);
+    worsenOutcome(fate, drbdQuorumObstacle(machine, *side, m_snapshot));
     if (copy.copies.isNewerOn(to) && !apart)
         return;
     if (copy.copies.isBannedOn(to)
@@ -254,6 +233,7 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
     }
     if (isCloudInit(disk) || providesImage(node, disk))
         return;
+    worsenOutcome(fate, linstorControllerObstacle(storage, to, m_snapshot));
     if (m_groupEvidence.contains(storage.volumeGroup))
         fate.evidence << m_groupEvidence.value(storage.volumeGroup);
     if (const ReplicationView *copy = resourceOfDisk(disk))
@@ -331,6 +311,18 @@ GuestFate Takeover::checkNetworksOn(const NodeName &to, const GuestView &guest) 
             worsenOutcome(fate, misfit);
     }
     return fate;
+}
+
+std::optional<GuestFate> Takeover::effectOfPeerLossOn(const GuestView &guest) const
+{
+    const DrbdStatus *drbd = freshFact(m_snapshot, guest.hosts.value(0), &Machine::drbd);
+    if (!drbd || !drbd->version.startsWith(u'9'))
+        return std::nullopt;
+    const PacemakerConfig *config = pacemakerConfigOf(m_snapshot);
+    const QList<ResourceName> resources = config
+        ? drbdResourcesOf(guest.name.text(), *config)
+        : resourcesOf(guest.id).value_or(QList<ResourceName>());
+    return effectOfDrbdPeerLoss(resources, guest.hosts.first(), m_snapshot);
 }
 
 GuestFate Takeover::checkStartOn(const NodeName &to, const GuestView &guest) const

@@ -24,6 +24,8 @@ public:
     GuestFate checkNetworksOn(const NodeName &to, const GuestView &guest) const;
     // The worse result of checkDisksOn() and checkNetworksOn().
     GuestFate checkStartOn(const NodeName &to, const GuestView &guest) const;
+    // Set if the guest stays on its node, but loses its disks with the other node or the link.
+    std::optional<GuestFate> effectOfPeerLossOn(const GuestView &guest) const;
     // Whether the node has enough memory for all these guests at once.
     Consequence checkMemoryFor(const QList<GuestView> &guests, const NodeName &to) const;
     // The first resource for which `lost` has data that `to` lacks, whether or not a guest uses it.

@@ -5,6 +5,8 @@
 #include "core/clusterconf/fenceagents.h"
 #include "core/model/facts/firstof.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
+#include "core/stack/pacemaker/sbdfencing.h"
+#include "core/stack/pacemaker/stonithdevice.h"
 
 #include <QRegularExpression>
 
@@ -16,59 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-bool usesBmc(const StonithDevice &device)
-{
-    return isBmcAgent(device.agent) || isIpmiAgent(device.agent) || device.agent == u"fence_redfish"
-        || device.agent == u"external/ipmi";
-}
-
-// These agents only add a condition to a level. They cannot fence a node that has lost its power.
-bool isAuxiliary(const StonithDevice &device)
-{
-    return device.agent == u"fence_kdump" || device.agent.startsWith(u"fence_heuristics");
-}
-
-QString addressOf(const StonithDevice &device)
-{
-    return device.parameters.value(u"ip"_s, device.parameters.value(u"ipaddr"_s));
-}
-
-// Applies the fencer's rule for a device with a static host list. Returns nullopt if the fencer
-// would query the device.
-std::optional<bool> listsHost(const StonithDevice &device, const NodeName &node)
-{
-    static const QRegularExpression separators(u"[\\s,;]+"_s);
-    static const QRegularExpression mapping(u"[:=].*"_s);
-    const QString check = device.parameters.value(u"pcmk_host_check"_s);
-    if (check == u"none")
-        return true;
-    QStringList hosts
-        = device.parameters.value(u"pcmk_host_list"_s).split(separators, Qt::SkipEmptyParts);
-    for (QString entry :
-         device.parameters.value(u"pcmk_host_map"_s).split(separators, Qt::SkipEmptyParts))
-        hosts << entry.remove(mapping);
-    if (hosts.isEmpty() || (!check.isEmpty() && check != u"static-list"))
-        return std::nullopt;
-    return hosts.contains(node.text(), Qt::CaseInsensitive);
-}
-
-// "15", "15s", "500ms", "1min"; pcmk_delay_base may also map nodes to delays: "n1:5s;n2:0".
-double secondsOf(const QString &value, const NodeName &node)
-{
-    static const QRegularExpression duration(uR"(^(?:(.+):)?(\d{1,9})(ms|msec|m|min|s|sec)?$)"_s);
-    static const QRegularExpression separators(u"[\\s;]+"_s);
-    for (const QString &entry : value.split(separators)) {
-        const QRegularExpressionMatch match = duration.match(entry);
-        if (!match.hasMatch() || (match.capturedLength(1) > 0 && match.captured(1) != node.text()))
-            continue;
-        const double number = match.captured(2).toDouble();
-        if (match.captured(3).startsWith(u"ms"))
-            return number / 1000;
-        return match.captured(3).startsWith(u'm') ? number * 60 : number;
-    }
-    return 0;
-}
-
 // The devices with which one node would fence the other.
 class FencingPath
 {
@@ -258,6 +207,25 @@ FencingAnswer evaluatePacemakerFencing(const NodeName &victim, bool isBmcAlsoLos
     return evaluateFenceDevices(FencingPath(victim, by, status, *fencer), *fencer, isBmcAlsoLost);
 }
 
+SbdFence sbdFenceOf(const NodeName &victim, bool isBmcAlsoLost, const Machine &by,
+                    const PacemakerStatus &status, const PacemakerFencer &fencer)
+{
+    constexpr double defaultTimeout = 60;
+    const FencingPath path(victim, by, status, fencer);
+    const QList<StonithDevice> used
+        = path.workingDevices(path.eligible().value_or(QList<StonithDevice>()), isBmcAlsoLost);
+    SbdFence fence{.victim = victim, .by = by.name};
+    if (used.isEmpty() || used.first().agent == u"fence_watchdog")
+        fence.watchdogWait = secondsOf(fencer.watchdogTimeout, victim);
+    if (const StonithDevice *disk = firstOf(used, isSbdAgent)) {
+        const double timeout = secondsOf(
+            disk->parameters.value(u"pcmk_reboot_timeout"_s, fencer.fenceTimeout), victim);
+        fence.usesDisk = true;
+        fence.timeout = timeout > 0 ? timeout : defaultTimeout;
+    }
+    return fence;
+}
+
 struct DelayRange {
     double least = 0;
     double most = 0;
@@ -297,6 +265,10 @@ std::optional<DelayRange> fencingDelayOf(const NodeName &victim, const ClusterSn
         range.least += seconds(u"delay"_s) + (limit > 0 ? std::min(base, limit) : base);
         range.most += seconds(u"delay"_s) + (limit > 0 ? limit : base);
         addPowerWait(range, device, victim);
+        if (isSbdAgent(device)) {
+            range.minPowerWait += sbdMessageWait(by);
+            range.maxPowerWait += sbdMessageWait(by);
+        }
     }
     return range;
 }
@@ -313,9 +285,24 @@ Consequence pacemakerFencing(const NodeName &victim, bool isBmcAlsoLost, const N
     Consequence result
         = fencingResult(answer.state, answer.text, {by.text(), victim.text(), answer.devices},
                         machine.pacemaker.evidence);
+    const PacemakerFencer *fencer = freshFact(machine, machine.pacemakerFencer);
+    if (status && fencer && answer.state == VerdictState::Ok)
+        result = sbdObstacle(sbdFenceOf(victim, isBmcAlsoLost, machine, *status, *fencer), snapshot)
+                     .value_or(result);
     if (machine.pacemakerFencer.known())
         result.evidence << machine.pacemakerFencer.evidence;
     return result;
+}
+
+bool fencesOnlyWithSbd(const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(reportsOfFact(snapshot, &Machine::pacemakerFencer),
+                               [](const NodeFact<PacemakerFencer> &node) {
+                                   const QList<StonithDevice> &devices = node.reported.devices;
+                                   return devices.isEmpty()
+                                       ? node.reported.watchdogFencing
+                                       : std::ranges::all_of(devices, isSbdAgent);
+                               });
 }
 
 NodeName nodeWithLongerFenceDelay(const ClusterSnapshot &snapshot)

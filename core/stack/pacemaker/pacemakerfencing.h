@@ -20,4 +20,6 @@ std::chrono::milliseconds transitionDelayOn(const NodeName &node, const ClusterS
 bool isBroken(const PacemakerResource &device, const PacemakerStatus &status);
 // The newest completed attempt to fence the node, if it failed.
 const FenceEvent *lastFailedFencing(const NodeName &node, const PacemakerStatus &status);
+
+bool fencesOnlyWithSbd(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -21,8 +21,8 @@ settle
 
 // Only the named parameters leave the node, never a password.
 constexpr auto fencingConfigQuery
-    = R"sh(parameters='pcmk_host_(list|map|check)|pcmk_delay_(base|max)|pcmk_reboot_action|delay|power_wait|ip|ipaddr|ipport|username|login|systems[_-]uri'
-options='have-watchdog|(stonith|fencing)-(watchdog-timeout|action)|(priority-fencing|transition)-delay'
+    = R"sh(parameters='pcmk_host_(list|map|check)|pcmk_delay_(base|max)|pcmk_reboot_(action|timeout)|delay|power_wait|ip|ipaddr|ipport|username|login|systems[_-]uri'
+options='have-watchdog|(stonith|fencing)-(watchdog-timeout|timeout|action)|(priority-fencing|transition)-delay'
 echo "== cib"
 printf '%s\n' "$cib" | grep -E "^ *<(/?(primitive|template)[ >]|fencing-level |nvpair.* name=\"($parameters|$options)\")"
 )sh";

@@ -186,7 +186,7 @@ private slots:
                          "case $* in *sda) echo 'test result: PASSED'; exit 32;;\n"
                          "*sdb) exit 2;; *) exit 8;; esac");
         pair.probe("disk-health");
-        QCOMPARE(pair.problems("disk."), u"disk.failing:nvme0n1@pve1"_s);
+        QCOMPARE(pair.problems("disk."), u"disk.failing:nvme0n1@pve1 disk.unchecked:pve1"_s);
         QCOMPARE(pair.health().data.state, VerdictState::Warning);
     }
 
@@ -198,7 +198,8 @@ private slots:
         pair.box.command(u"timeout"_s, "case $* in *sda) exit 124;; esac; shift; exec \"$@\"");
         pair.box.command(u"smartctl"_s, "case $* in *sdb) exit 8;; esac");
         pair.probe("disk-health");
-        QCOMPARE(pair.problems("disk."), u"disk.failing:sda@pve1 disk.failing:sdb@pve1"_s);
+        QCOMPARE(pair.problems("disk."),
+                 u"disk.failing:sda@pve1 disk.failing:sdb@pve1 disk.unchecked:pve1"_s);
     }
 
     void aSmartProbeThatTimesOutIsReported()

@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QList>
+#include <QString>
+
+namespace Core
+{
+// The file system of / or /var.
+struct SystemVolume {
+    QString mountPoint;
+    int usedPercent = 0; // 0 below 90, so that the fact rarely changes
+    int freeMib = 0; // in steps of 32, and at most 4096
+    bool isReadOnly = false;
+    friend bool operator==(const SystemVolume &, const SystemVolume &) = default;
+};
+
+struct RaidArray {
+    QString name; // "md0"
+    QString members; // as in /proc/mdstat: "U_"
+    friend bool operator==(const RaidArray &, const RaidArray &) = default;
+};
+
+// The storage of a node outside ZFS, DRBD and LVM.
+struct NodeStorage {
+    QList<SystemVolume> volumes;
+    QList<RaidArray> arrays;
+    QString linstorPlugin = {}; // the version of linstor-proxmox; empty if unknown
+    friend bool operator==(const NodeStorage &, const NodeStorage &) = default;
+};
+} // namespace Core

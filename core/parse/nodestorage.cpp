@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/nodestorage.h"
+
+#include "core/parse/cursor.h"
+
+namespace Core
+{
+Expected<NodeStorage> parseNodeStorage(QByteArrayView text)
+{
+    return parsed([text] {
+        NodeStorage storage;
+        for (Lines lines(text); lines.nextNonBlank();) {
+            lines.limit(storage.volumes.size() + storage.arrays.size());
+            Cursor cursor = lines.cursor();
+            if (cursor.skip("volume ")) {
+                storage.volumes << SystemVolume{.mountPoint = QString::fromUtf8(cursor.word()),
+                                                .usedPercent = cursor.readRequired<int>(),
+                                                .freeMib = cursor.readRequired<int>(),
+                                                .isReadOnly = cursor.skip(" ro")};
+            } else if (cursor.skip("raid ")) {
+                const QString name = QString::fromUtf8(cursor.word());
+                cursor.skipBlanks();
+                storage.arrays << RaidArray{name, QString::fromUtf8(cursor.word())};
+            } else if (cursor.skip("linstor ")) {
+                storage.linstorPlugin = QString::fromUtf8(cursor.word());
+            } else {
+                throw cursor.failure(Message::tr("the state of a file or device"));
+            }
+        }
+        return storage;
+    });
+}
+} // namespace Core
