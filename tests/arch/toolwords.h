@@ -32,7 +32,7 @@ inline const QList<Exemption> toolNameExemptions{
 
 // Released ids of findings, which the plans of every stack use.
 inline const QList<QString> releasedNames{u"\"votes.cman\""_s, u"\"migrate.rgmanager\""_s,
-                                          u"\"cman.halfjoined\""_s};
+                                          u"\"cman.halfjoined\""_s, u"qdisk.poll"_s};
 
 // Returns one message per line that names such a tool outside the allowed folders.
 QList<QString> checkToolWords(const QString &file, const QString &text);

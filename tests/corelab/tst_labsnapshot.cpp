@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "tests/corelab/openlab.h"
 #include "tests/testmain.h"
 
@@ -189,7 +190,7 @@ void TstLabSnapshot::eachNodeCanReachThePeersBmc()
         const auto view = seen(u"node1"_s, u"node2"_s);
         return view.error && view.error->kind == ErrorKind::AuthRefused;
     }));
-    const QList<Finding> findings = healthOf(*m_lab->snapshot()).findings;
+    const QList<Finding> findings = statusFindingsOf(*m_lab->snapshot());
     QVERIFY(std::any_of(findings.cbegin(), findings.cend(),
                         [](const Finding &one) { return one.id == u"fence.path"_s; }));
     QVERIFY(seen(u"node2"_s, u"node1"_s).known());

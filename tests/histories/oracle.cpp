@@ -3,6 +3,7 @@
 #include "tests/histories/oracle.h"
 
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 
 #include <algorithm>
 
@@ -189,7 +190,7 @@ bool Oracle::isOutsideRepair(const std::string &volume)
 const QList<Core::Finding> &Oracle::findings()
 {
     if (!m_findings)
-        m_findings = Core::healthOf(*m_cluster.snapshot()).findings;
+        m_findings = Core::statusFindingsOf(*m_cluster.snapshot());
     return *m_findings;
 }
 

@@ -52,7 +52,7 @@ private slots:
             const Failure cut{FailureKind::Network, NodeName(u"node%1"_s.arg(isolated))};
             const Prediction predicted = FailureModel(snapshot, copies).predict({cut});
             const Health health = healthOf(snapshot);
-            QCOMPARE(firstWith(health.findings, &Finding::id, u"qdisk.poll"_s) != nullptr, unsafe);
+            QCOMPARE(firstWith(health.problems, &Problem::id, u"qdisk.poll"_s) != nullptr, unsafe);
 
             QVERIFY(!stage.apply({"cut", "lan"}));
             QVERIFY(!stage.apply({"cut", "iscsi:" + cut.node.text().toStdString()}));

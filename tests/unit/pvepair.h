@@ -86,8 +86,9 @@ struct PvePair {
 
     static bool found(const Core::Health &health, const QString &id)
     {
-        return std::any_of(health.findings.cbegin(), health.findings.cend(),
-                           [&id](const Core::Finding &one) { return one.id == id; });
+        return std::ranges::any_of(health.problems, [&id](const Core::Problem &problem) {
+            return problem.statusEntry && problem.statusEntry->id == id;
+        });
     }
     static QByteArray planSummaryText(const Core::ActionPlan &plan)
     {

@@ -7,16 +7,8 @@
 
 namespace Core
 {
-// The results of all individual checks, without the verdicts.
-QList<Finding> checkResultsOf(const ClusterSnapshot &snapshot);
+// The problems of the configuration, the fencing, the links and the hosts.
+Problems checkProblems(const ClusterSnapshot &snapshot);
 
-// Converts check results to problems, most of which are advice. Omits the results that another
-// problem already reports.
-Problems problemsFromCheckResults(const QList<Finding> &results, const ClusterSnapshot &snapshot);
-
-// Converts results from other sources, such as the configuration lint, to advice.
-Problems adviceFrom(const QList<Finding> &results);
-
-// The ids of the checks that report a fault.
-QStringList faultCheckCodes();
+void numberRepeatedIds(Problems &problems); // the second one gets "/2" after its subject
 } // namespace Core

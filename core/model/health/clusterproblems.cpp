@@ -91,7 +91,7 @@ std::optional<Problem> separatedNodesProblem(const ClusterSnapshot &snapshot)
     return problem;
 }
 
-Problem maintenanceProblem(const NodeName &node, const QList<Finding> &checks)
+Problem maintenanceProblem(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const bool isCluster = node.isEmpty();
     Problem problem{.kind
@@ -102,15 +102,7 @@ Problem maintenanceProblem(const NodeName &node, const QList<Finding> &checks)
                                        : Message::tr("Maintenance of %1", {node.text()}),
                     .remedy = isCluster ? Remedy::ArmHa : Remedy::EndMaintenance,
                     .node = node};
-    const Finding *check = firstOf(checks, [&](const Finding &finding) {
-        return finding.id.endsWith(isCluster ? u".disarmed"_s : u".maintenance"_s)
-            && finding.about == node;
-    });
-    if (check) {
-        problem.consequence = check->text;
-        problem.evidence = check->evidence;
-        problem.since = check->since;
-    }
+    kindOf(snapshot).describeMaintenance(problem, snapshot);
     return problem;
 }
 } // namespace
@@ -162,14 +154,14 @@ Problems clusterProblems(const ClusterSnapshot &snapshot)
     return problems;
 }
 
-Problems maintenanceProblems(const ClusterSnapshot &snapshot, const QList<Finding> &checks)
+Problems maintenanceProblems(const ClusterSnapshot &snapshot)
 {
     Problems problems;
     if (const HaStatus *ha = mostReliableHaStatus(snapshot); ha && ha->disarmed)
-        problems << maintenanceProblem({}, checks);
+        problems << maintenanceProblem({}, snapshot);
     for (const NodeName &node : nodesOf(snapshot)) {
         if (kindOf(snapshot).isInMaintenance(node, snapshot))
-            problems << maintenanceProblem(node, checks);
+            problems << maintenanceProblem(node, snapshot);
     }
     return problems;
 }

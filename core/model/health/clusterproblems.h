@@ -13,6 +13,5 @@ Problems lostQuorumProblems(const ClusterSnapshot &snapshot, const QDateTime &no
 // Covers the quorum server, forced quorum, separated nodes and an unreachable cluster.
 Problems clusterProblems(const ClusterSnapshot &snapshot);
 
-// `checks` provide the stack's own description of each mode.
-Problems maintenanceProblems(const ClusterSnapshot &snapshot, const QList<Finding> &checks);
+Problems maintenanceProblems(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -8,6 +8,7 @@
 #include "core/model/facts/guests.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/diskproblems.h"
+#include "core/model/health/drbd9problems.h"
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
@@ -165,6 +166,16 @@ void addInterruptionAdvice(Problem &problem, const ReplicationView &view, const 
                       names);
 }
 
+void offerAttach(Problem &problem, const ReplicationView &view)
+{
+    for (const auto &[node, side] : view.sides.asKeyValueRange()) {
+        if (side.disk == DiskState::Diskless) {
+            problem.node = node;
+            problem.remedy = Remedy::AttachDisk;
+        }
+    }
+}
+
 // Also names the other resources in the same state, so that none is hidden.
 Verdict withOtherResources(const Problem &problem, const Problems &all)
 {
@@ -192,6 +203,10 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
     for (const ReplicationView &view : replication) {
         if (view.state == VerdictState::Ok)
             continue;
+        if (const std::optional<Problem> single = singleCopyProblem(view, snapshot)) {
+            problems << *single;
+            continue;
+        }
         const Apart *apart = firstWith(allApart, &Apart::volume, view.name);
         Problem problem = problemFromVerdict(drbdProblemKind(view, apart), view.name.text(),
                                              VerdictKind::Data, resourceVerdict(view));
@@ -200,6 +215,8 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
         if (apart && problem.kind == ProblemKind::ReplicationInterrupted)
             addInterruptionAdvice(problem, view, *apart, snapshot);
         problem.resource = apart ? apart->resource : view.name;
+        if (problem.kind == ProblemKind::DiskLost)
+            offerAttach(problem, view);
         problem.isPassing
             = problem.kind == ProblemKind::Resync && !(view.sync && view.sync->stalled);
         problems << problem;

@@ -3,6 +3,7 @@
 #include "core/model/health/failoverproblems.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/health/problemfixes.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/designrisks.h"
 
@@ -51,6 +52,19 @@ QList<RequirementKind> unmetClusterRequirements(const Prediction &prediction)
     return unmet;
 }
 
+Message stepsToSurvive(const Prediction &prediction)
+{
+    if (const QList<RequirementKind> unmet = unmetClusterRequirements(prediction); !unmet.isEmpty())
+        return stepsToMeet(unmet.first());
+    for (const GuestFate &guest : prediction.guests) {
+        const Requirement *unmet
+            = firstWith(guest.requirements, &Requirement::state, RequirementState::NotMet);
+        if (unmet && guest.fate != Fate::Unprotected)
+            return stepsToMeet(unmet->kind);
+    }
+    return {};
+}
+
 // Groups all failures of one node into one problem.
 QString failedPartOf(const Prediction &prediction)
 {
@@ -73,6 +87,7 @@ Problem cannotFailOverProblem(const GuestFate &fate, const GuestView &guest,
                 : Message::tr("%1 would restart with outdated data", {fate.name}),
             .consequence = unmet.text,
             .evidence = unmet.evidence,
+            .nextStep = stepsToMeet(unmet.kind),
             .guest = guest.id};
 }
 
@@ -97,11 +112,10 @@ Problems problemsOfPrediction(const Prediction &prediction, const QList<GuestVie
         problems.prepend(problemFromVerdict(ProblemKind::NoFailover, failedPartOf(prediction),
                                             VerdictKind::Failover, wording));
         problems.first().unmet = unmetClusterRequirements(prediction);
+        problems.first().nextStep = stepsToSurvive(prediction);
     }
-    for (Problem &problem : problems) {
+    for (Problem &problem : problems)
         problem.wording = wording;
-        problem.nextStep = Message::tr("See the Failover page for the fix");
-    }
     return problems;
 }
 
@@ -160,8 +174,7 @@ Problems designRiskProblems(const QList<Prediction> &risks)
                         .state = VerdictState::Ok,
                         .title = Message::tr("Design risk: %1", {MessageList{sentenceOf(risk)}}),
                         .consequence = outcomeSummary(risk),
-                        .evidence = causeOf(risk)->evidence,
-                        .nextStep = Message::tr("See the Failover page for the fix")};
+                        .evidence = causeOf(risk)->evidence};
         if (risk.accepted)
             problem.acceptance = Acceptance{.problem = problem.id()};
         problems << problem;

@@ -47,7 +47,7 @@ struct Since {
     friend bool operator==(const Since &, const Since &) = default;
 };
 
-// One check result from lint, a pre-check, health monitoring or diagnosis.
+// One result of lint or of the checks of a plan.
 struct Finding {
     QString id; // stable: "C08", "health.splitbrain"
     Severity severity = Severity::Note;
@@ -61,22 +61,5 @@ struct Finding {
     int guest = 0; // the affected guest; 0 if there is none
     std::optional<Since> since = {}; // unset if unknown
     friend bool operator==(const Finding &, const Finding &) = default;
-};
-// Creates a check result from one probe output, without a file position or rule.
-inline Finding makeProbeFinding(const char *id, Severity severity, const char *text,
-                                const QList<Argument> &arguments, const EvidenceRef &evidence)
-{
-    return {QString::fromLatin1(id), severity, message(text, arguments), {evidence}, {}, {}};
-}
-// Collects check results that share the same evidence.
-struct FindingCollector {
-    const EvidenceRef &evidence;
-    QList<Finding> all = {};
-    Finding &add(const char *id, Severity severity, const char *text,
-                 const QList<Argument> &arguments = {})
-    {
-        all << makeProbeFinding(id, severity, text, arguments, evidence);
-        return all.last();
-    }
 };
 } // namespace Core

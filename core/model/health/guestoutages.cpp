@@ -11,6 +11,11 @@
 
 namespace Core
 {
+bool isInService(const GuestView &guest)
+{
+    return !guest.hosts.isEmpty() && !(guest.service && guest.service->nativeState == u"FAILED");
+}
+
 void GuestOutages::record(const ClusterSnapshot &snapshot, const QDateTime &at)
 {
     record(guestsOf(snapshot), snapshot, at);
@@ -50,7 +55,7 @@ void GuestOutages::updateOutage(const GuestView &guest, const ClusterSnapshot &s
                                 const QDateTime &at)
 {
     const bool isBlocked = m_scope == Scope::AllGuests && guest.state == GuestState::IoError;
-    if (!guest.hosts.isEmpty() && !isBlocked) {
+    if (isInService(guest) && !isBlocked) {
         end(guest, at);
         m_hosts[guest.id] = guest.hosts.first();
         return;

@@ -17,6 +17,9 @@ struct GuestOutage {
     friend bool operator==(const GuestOutage &, const GuestOutage &) = default;
 };
 
+// Pacemaker lists a resource on its node even after its start has failed.
+bool isInService(const GuestView &guest);
+
 // Tracks when each guest was down. Pass snapshots in chronological order. A guest that was merely
 // not observable does not count.
 class GuestOutages

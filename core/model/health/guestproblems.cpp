@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/health/drbd9problems.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/health/secondinstance.h"
@@ -143,7 +144,10 @@ Problem stoppedGuestProblem(const GuestView &guest, const ClusterSnapshot &snaps
         guestServiceReason(guest, snapshot));
     problem.nextStep = failed ? Message::tr("Fix the cause, then reset its HA state")
                               : Message::tr("Find the cause in its log, then start it");
-    problem.remedy = failed ? Remedy::ResetService : Remedy::None;
+    if (failed)
+        problem.remedy = Remedy::ResetService;
+    else if (!guest.highlyAvailable)
+        problem.remedy = Remedy::StartGuest;
     return problem;
 }
 
@@ -195,9 +199,11 @@ Problem unknownRunStateProblem(const GuestView &guest)
 
 Problem frozenGuestProblem(const GuestView &guest)
 {
-    return makeGuestProblem(ProblemKind::GuestFrozen, guest, VerdictState::Warning,
-                            QT_TRANSLATE_NOOP("Core", "Guest %1 is frozen"),
-                            Message::tr("it will not be recovered if its node fails"));
+    Problem problem = makeGuestProblem(ProblemKind::GuestFrozen, guest, VerdictState::Warning,
+                                       QT_TRANSLATE_NOOP("Core", "Guest %1 is frozen"),
+                                       Message::tr("it will not be recovered if its node fails"));
+    problem.remedy = Remedy::Unfreeze;
+    return problem;
 }
 
 Problem unknownServiceProblem(const Message &reason, const QList<EvidenceRef> &evidence = {})
@@ -361,7 +367,8 @@ Problems blockedStorageProblems(const QList<GuestView> &guests,
         problem.evidence = {host.zfsPools.evidence};
         blocked.add(guest, problem);
     }
-    return suspendedResourceProblems(replication, snapshot) + blocked.problems();
+    return suspendedResourceProblems(replication, snapshot) + drbdQuorumProblems(snapshot)
+        + blocked.problems();
 }
 
 Verdict okServiceVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)

@@ -10,8 +10,13 @@
 #include "core/model/health/fitproblems.h"
 #include "core/model/health/guestproblems.h"
 #include "core/model/health/jobproblems.h"
+#include "core/model/health/lostguests.h"
 #include "core/model/health/nodeproblems.h"
+#include "core/model/health/problemfixes.h"
 #include "core/model/health/problemlinks.h"
+#include "core/model/health/resourcedependencies.h"
+#include "core/model/health/storageproblems.h"
+#include "core/model/health/unconfirmedproblems.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/designrisks.h"
@@ -45,12 +50,14 @@ Verdict worstProblemVerdict(const Problems &problems, VerdictKind kind, const Ve
 Verdict withOtherDataProblems(Verdict data, const Problems &problems)
 {
     using enum ProblemKind;
-    constexpr std::array independent{Replica,          Pool,      DiskFailing,
-                                     RepairUnfinished, SavedCopy, RepairNotice};
+    constexpr std::array independent{
+        Replica,          Pool,      DiskFailing, ProblemKind::NodeStorage,
+        RepairUnfinished, SavedCopy, RepairNotice};
     MessageList named{data.headline};
     for (const Problem &problem : problems) {
         const Message &headline = problem.wording ? problem.wording->headline : problem.title;
-        if (std::ranges::count(independent, problem.kind) == 0 || named.contains(headline))
+        if (std::ranges::count(independent, problem.kind) == 0
+            || problem.verdict != VerdictKind::Data || named.contains(headline))
             continue;
         named << headline;
         data.reason = data.reason.isEmpty()
@@ -61,19 +68,6 @@ Verdict withOtherDataProblems(Verdict data, const Problems &problems)
     return data;
 }
 
-QList<Finding> dataResultsOf(const QList<ReplicationView> &replication,
-                             const QList<RepairNotice> &notices)
-{
-    QList<Finding> results;
-    for (const ReplicationView &resource : replication)
-        addFinding(results, u"health.data"_s, resourceVerdict(resource));
-    for (const RepairNotice &notice : notices) {
-        addFinding(results, notice.findingId(), notice.verdict);
-        results.last().about = notice.node;
-        results.last().guest = notice.guest;
-    }
-    return results;
-}
 } // namespace
 
 HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
@@ -81,13 +75,11 @@ HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
       m_apart(disconnectedResources(snapshot)),
       m_failures(predictSingleFailures(snapshot, m_replication, m_guests)),
       m_risks(designRisksOf(m_failures, snapshot, m_replication)),
-      m_weaknesses(weaknessesOf(snapshot)), m_checkResults(checkResultsOf(snapshot)),
       m_guestProblems(guestProblems(m_guests, snapshot))
 {
     const ClusterKind &kind = kindOf(snapshot);
     const QList<RepairNotice> notices = repairNotices(snapshot);
     const DataHealth data = dataHealthOf(snapshot, m_replication, m_apart);
-    m_dataResults = dataResultsOf(m_replication, notices);
     m_goodService = kind.okServiceVerdict(okServiceVerdict(m_guests, snapshot), snapshot);
     m_goodData = data.good;
     const Problems fit = guestFitProblems(m_guests, snapshot);
@@ -97,8 +89,8 @@ HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
     m_otherProblems = kind.problems(snapshot) + fit
         + blockedStorageProblems(m_guests, m_replication, snapshot) + data.problems
         + repairProblems(notices, snapshot) + clusterProblems(snapshot)
-        + maintenanceProblems(snapshot, m_checkResults) + designRiskProblems(m_risks)
-        + problemsFromCheckResults(m_checkResults, snapshot);
+        + maintenanceProblems(snapshot) + designRiskProblems(m_risks) + checkProblems(snapshot)
+        + nodeStorageProblems(snapshot);
 }
 
 // Unchecked settings have their own problems, and must not hide another missing fact.
@@ -116,6 +108,11 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     Problems problems = m_guestProblems + lostQuorumProblems(snapshot, context.now)
         + predictedProblems(predicted, context.age) + nodeProblems(snapshot, m_guests, context.now)
         + m_otherProblems + context.remembered;
+    keepUnconfirmedProblems(problems, context, snapshot);
+    addNetworkLosses(problems, m_guests, snapshot);
+    countGuestsOfLostNodes(problems, m_guests, snapshot);
+    addResourceDependencies(problems, m_guests, snapshot);
+    addDefaultFixes(problems);
     applyJobs(problems, snapshot);
     Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
                   .data = withOtherDataProblems(
@@ -123,7 +120,6 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
                   .nextFailure = worstProblemVerdict(problems, VerdictKind::Failover, predicted),
                   .failures = m_failures,
                   .designRisks = m_risks};
-    health.findings = findings(health);
     linkProblems(problems);
     applyAcceptances(problems, context.acceptances, context.now);
     std::ranges::stable_sort(problems, std::ranges::greater(), [](const Problem &problem) {
@@ -131,23 +127,6 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     });
     health.problems = problems;
     return health;
-}
-
-QList<Finding> HealthAssessment::findings(const Health &health) const
-{
-    QList<Finding> all;
-    addFinding(all, u"health.service"_s, health.service);
-    if (m_replication.isEmpty())
-        addFinding(all, u"health.data"_s, health.data);
-    all << m_dataResults;
-    for (const Verdict &weakness : m_weaknesses)
-        addFinding(all, u"health.nextFailure"_s, weakness);
-    if (m_weaknesses.isEmpty() && !firstWith(m_checkResults, &Finding::id, u"fence.path"_s)
-        && health.nextFailure.state != VerdictState::Unknown)
-        addFinding(all, u"health.nextFailure"_s, health.nextFailure);
-    all << m_checkResults;
-    std::ranges::stable_sort(all, std::ranges::greater(), &Finding::severity);
-    return all;
 }
 
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)

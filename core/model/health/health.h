@@ -21,7 +21,6 @@ struct Health {
     Verdict data;
     Verdict nextFailure;
     QList<Prediction> failures; // the possible failures behind `nextFailure`
-    QList<Finding> findings; // the verdicts and the check results, for `status`; worst first
     // Open and accepted risks; they do not change a verdict's state.
     QList<Prediction> designRisks = {};
     Problems problems = {}; // worst first
@@ -35,6 +34,7 @@ struct HealthContext {
     QDateTime now = {}; // UTC; if it is invalid, nothing is overdue
     Problems remembered = {}; // problems that only a series of snapshots reveals
     QList<Acceptance> acceptances = {};
+    QStringList announced = {}; // the ids of the problems that have an open incident
 };
 
 // Caches the expensive part of a snapshot's health assessment. The remainder depends on the current
@@ -53,7 +53,6 @@ public:
     const QList<Apart> &apart() const { return m_apart; }
 
 private:
-    QList<Finding> findings(const Health &health) const;
     Problems predictedProblems(const Verdict &predicted, const AgeOf &age) const;
 
     QList<GuestView> m_guests;
@@ -63,9 +62,6 @@ private:
     // Predicted as if every unchecked setting were accepted. Empty if there is none.
     QList<Prediction> m_failuresIfAccepted;
     QList<Prediction> m_risks;
-    QList<Verdict> m_weaknesses;
-    QList<Finding> m_dataResults;
-    QList<Finding> m_checkResults;
     Problems m_guestProblems;
     Problems m_otherProblems;
     Verdict m_goodService;

@@ -3,6 +3,7 @@
 #include "core/model/health/hostfindings.h"
 
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/problemtypes.h"
 
 namespace Core
 {
@@ -118,14 +119,15 @@ QList<Finding> hostFindings(const HostsByNode &hosts)
     return findings + manualHostFaults(hosts);
 }
 
-QList<Finding> hostFindings(const ClusterSnapshot &snapshot)
+Problems hostProblems(const ClusterSnapshot &snapshot)
 {
     HostsByNode hosts;
     for (const NodeFact<HostSettings> &node : reportsOfFact(snapshot, &Machine::hostSettings))
         hosts.insert(node.machine.name, node.reported);
-    QList<Finding> findings = hostFindings(hosts);
-    for (Finding &finding : findings)
-        finding.evidence << machineOf(snapshot, finding.about).hostSettings.evidence;
-    return findings;
+    Problems problems;
+    for (const Finding &fault : hostFindings(hosts))
+        problems << makeProblem(fault.id, fault.about.text(), fault.text,
+                                machineOf(snapshot, fault.about).hostSettings.evidence);
+    return problems;
 }
 } // namespace Core

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/clustersnapshot.h"
 #include "core/model/health/finding.h"
+#include "core/model/health/problem.h"
 
 #include <QMap>
 
@@ -18,7 +19,7 @@ QList<Finding> fixableHostFaults(const HostsByNode &hosts);
 QList<Finding> manualHostFaults(const HostsByNode &hosts);
 // Both kinds of fault, each with its fix.
 QList<Finding> hostFindings(const HostsByNode &hosts);
-QList<Finding> hostFindings(const ClusterSnapshot &snapshot);
+Problems hostProblems(const ClusterSnapshot &snapshot);
 
 Finding leasedAddressFinding(const NodeName &node, const QString &address);
 } // namespace Core

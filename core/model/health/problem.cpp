@@ -3,6 +3,7 @@
 #include "core/model/health/problem.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/health/problemtypes.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -11,74 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace Core
 {
-namespace
-{
-using KindCode = StateWord<ProblemKind>;
-
-// These codes are a public interface. Add new ones, but never rename them.
-constexpr std::array problemKindCodes{
-    KindCode{ProblemKind::RunsTwice, "guest.twice"},
-    KindCode{ProblemKind::QuorumLost, "quorum.lost"},
-    KindCode{ProblemKind::FencingFails, "node.fencingFailed"},
-    KindCode{ProblemKind::FenceLoop, "cluster.fenceLoop"},
-    KindCode{ProblemKind::Fencing, "node.fencing"},
-    KindCode{ProblemKind::SplitBrain, "replication.splitBrain"},
-    KindCode{ProblemKind::Diverging, "replication.diverging"},
-    KindCode{ProblemKind::GuestFailed, "guest.failed"},
-    KindCode{ProblemKind::GuestsStarting, "node.recovering"},
-    KindCode{ProblemKind::QuorumForced, "quorum.forced"},
-    KindCode{ProblemKind::NodeSilent, "node.silent"},
-    KindCode{ProblemKind::NodeLost, "node.lost"},
-    KindCode{ProblemKind::SwitchedOff, "node.poweredOff"},
-    KindCode{ProblemKind::RepairUnfinished, "repair.unfinished"},
-    KindCode{ProblemKind::SavedCopy, "repair.copy"},
-    KindCode{ProblemKind::PowerFailure, "job.powerFailure"},
-    KindCode{ProblemKind::JobUnfinished, "job.unfinished"},
-    KindCode{ProblemKind::JobUnreadable, "job.unreadable"},
-    KindCode{ProblemKind::JobsUnknown, "job.unknown"},
-    KindCode{ProblemKind::QuorumNodeEligible, "failover.quorumNode"},
-    KindCode{ProblemKind::NewerWrites, "data.newerWrites"},
-    KindCode{ProblemKind::NodeUnreachable, "node.unreachable"},
-    KindCode{ProblemKind::ClusterUnreachable, "cluster.unreachable"},
-    KindCode{ProblemKind::NodesSeparated, "cluster.separated"},
-    KindCode{ProblemKind::QuorumServerLost, "quorum.serverLost"},
-    KindCode{ProblemKind::NodeMaintenance, "maintenance.node"},
-    KindCode{ProblemKind::ClusterMaintenance, "maintenance.cluster"},
-    KindCode{ProblemKind::ClusterStopped, "cluster.stopped"},
-    KindCode{ProblemKind::GuestDown, "guest.down"},
-    KindCode{ProblemKind::GuestPaused, "guest.paused"},
-    KindCode{ProblemKind::GuestBlocked, "guest.blocked"},
-    KindCode{ProblemKind::GuestFrozen, "guest.frozen"},
-    KindCode{ProblemKind::GuestUnknown, "guest.unknown"},
-    KindCode{ProblemKind::GuestRestarted, "guest.restarted"},
-    KindCode{ProblemKind::ResourceFailed, "resource.failed"},
-    KindCode{ProblemKind::ResourceStopped, "resource.stopped"},
-    KindCode{ProblemKind::IoSuspended, "io.suspended"},
-    KindCode{ProblemKind::ServiceUnknown, "service.unknown"},
-    KindCode{ProblemKind::DiskLost, "replication.diskLost"},
-    KindCode{ProblemKind::ReplicationInterrupted, "replication.interrupted"},
-    KindCode{ProblemKind::Resync, "replication.resync"},
-    KindCode{ProblemKind::OutOfSync, "replication.outOfSync"},
-    KindCode{ProblemKind::DataUnknown, "replication.unknown"},
-    KindCode{ProblemKind::DiskFailing, "disk.failing"},
-    KindCode{ProblemKind::BackupFailed, "backup.failed"},
-    KindCode{ProblemKind::BackupOverdue, "backup.overdue"},
-    KindCode{ProblemKind::NoBackupJob, "backup.noJob"},
-    KindCode{ProblemKind::RestartPending, "configuration.restartPending"},
-    KindCode{ProblemKind::FailoverUntested, "failover.untested"},
-    KindCode{ProblemKind::GuestCannotFailOver, "failover.guest"},
-    KindCode{ProblemKind::NoFailover, "failover.blocked"},
-    KindCode{ProblemKind::NoHaGuest, "failover.noHaGuest"},
-    KindCode{ProblemKind::FailoverUnknown, "failover.unknown"},
-    KindCode{ProblemKind::DesignRisk, "failover.designRisk"},
-    KindCode{ProblemKind::OptionalDevice, "failover.optionalDevice"},
-    KindCode{ProblemKind::MixedReleases, "cluster.mixedReleases"},
-};
-} // namespace
-
 QString Problem::code() const
 {
-    return specificCode.isEmpty() ? stateNameIn(problemKindCodes, kind) : specificCode;
+    return specificCode.isEmpty() ? codeOfKind(kind) : specificCode;
 }
 
 QString Problem::id() const
@@ -104,12 +40,10 @@ QString severityWord(VerdictState state)
     return QString::fromLatin1(names.at(size_t(state)));
 }
 
-QStringList kindCodes()
+bool Problem::hasId(const QString &candidate) const
 {
-    QStringList codes;
-    for (const KindCode &code : problemKindCodes)
-        codes << QString::fromLatin1(code.word);
-    return codes;
+    return id() == candidate
+        || (!formerSubject.isEmpty() && code() + u':' + formerSubject == candidate);
 }
 
 QString problemTopicOf(const QString &id)
@@ -119,8 +53,8 @@ QString problemTopicOf(const QString &id)
         return id;
     const qsizetype colon = id.indexOf(u':');
     const QString subject = colon < 0 ? QString() : id.mid(colon);
-    for (const QLatin1StringView part :
-         {"backup."_L1, "job."_L1, "node."_L1, "pool."_L1, "replica."_L1, "replication."_L1}) {
+    for (const QLatin1StringView part : {"backup."_L1, "job."_L1, "node."_L1, "pool."_L1,
+                                         "replica."_L1, "replication."_L1, "storage."_L1}) {
         if (id.startsWith(part))
             return part + subject;
     }

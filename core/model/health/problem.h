@@ -32,6 +32,7 @@ enum class ProblemKind : quint8 {
     GuestFailed, // its HA manager gave up
     GuestsStarting, // after a node was fenced or left cleanly
     QuorumForced, // forced by an administrator
+    NetworkLost, // the node is still a member through another link
     NodeSilent, // the cluster may not have noticed yet
     NodeLost,
     SwitchedOff, // powered off by a user of this console
@@ -68,6 +69,7 @@ enum class ProblemKind : quint8 {
     Replica, // the code includes the replica's state
     Pool, // the code includes the pool's state
     DiskFailing, // according to its SMART status
+    NodeStorage, // has the code of its fault
     BackupFailed,
     BackupOverdue,
     NoBackupJob,
@@ -102,7 +104,15 @@ enum class Remedy : quint8 {
     EndMaintenance, // ends the maintenance of a node
     ArmHa, // applies to the whole cluster
     ResumeJob, // the subject is the job's id; it can also be abandoned
-    AbandonJob
+    AbandonJob,
+    StartGuest,
+    Unfreeze,
+    ClearConstraints,
+    Replicate,
+    AttachDisk,
+    RestoreVotes,
+    JoinCluster,
+    StartCluster
 };
 
 template <>
@@ -118,10 +128,18 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "end-maintenance",
                                                      "arm-ha",
                                                      "resume-job",
-                                                     "abandon-job"};
+                                                     "abandon-job",
+                                                     "start-guest",
+                                                     "unfreeze",
+                                                     "clear-constraints",
+                                                     "replicate",
+                                                     "attach-disk",
+                                                     "restore-votes",
+                                                     "join-cluster",
+                                                     "start-cluster"};
 
 // A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
-// guest's unchecked setting, through ClusterSnapshot::acceptedSettings.
+// guest's unchecked setting and for the count of design risks, through the snapshot.
 struct Acceptance {
     QString problem; // the problem's id
     VerdictState state = VerdictState::Ok; // the problem's state when it was accepted
@@ -131,6 +149,14 @@ struct Acceptance {
     QString reason = {};
 
     friend bool operator==(const Acceptance &, const Acceptance &) = default;
+};
+
+// How the `findings` key of `binomectl status` lists a problem.
+struct StatusEntry {
+    QString id;
+    Severity severity = Severity::Warning;
+    QString source = {};
+    friend bool operator==(const StatusEntry &, const StatusEntry &) = default;
 };
 
 // A single problem of a cluster. The verdicts, the banner, the incidents and the metrics are all
@@ -159,8 +185,13 @@ struct Problem {
     std::optional<Acceptance> acceptance = {};
     QList<RequirementKind> unmet = {}; // for NoFailover: quorum, fencing or the HA manager
 
+    QStringList needs = {}; // the Pacemaker resources that its subject waits for
+    QString formerSubject = {}; // the subject in release 1.0, if that was another one
+    std::optional<StatusEntry> statusEntry = {};
+
     QString code() const; // stable: "pool.degraded"
     QString id() const; // "CODE:SUBJECT", or the code alone
+    bool hasId(const QString &candidate) const; // also accepts its id of release 1.0
     bool isAdvice() const { return state == VerdictState::Ok; }
 
     friend bool operator==(const Problem &, const Problem &) = default;
@@ -174,9 +205,6 @@ Problem problemFromVerdict(ProblemKind kind, const QString &subject, VerdictKind
 
 // "advice", "unknown", "warning" or "critical", for scripts.
 QString severityWord(VerdictState state);
-
-// Returns the codes of all problem kinds that have a code.
-QStringList kindCodes();
 
 // A key that stays the same when a problem's id changes, for example when a degraded pool becomes
 // suspended.

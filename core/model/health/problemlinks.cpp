@@ -5,6 +5,8 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/jobintent.h"
 #include "core/model/health/fitproblems.h"
+#include "core/model/health/linkaddresses.h"
+#include "core/model/health/resourcedependencies.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -41,7 +43,7 @@ bool isAboutFencing(const Problem &problem)
 {
     return isCheck(problem,
                    {"fence.path"_L1, "pacemaker.fencing"_L1, "pacemaker.fencedevice"_L1,
-                    "pacemaker.fencefailed"_L1});
+                    "pacemaker.fencefailed"_L1, "sbd.device"_L1});
 }
 
 bool isAboutHaServices(const Problem &problem)
@@ -120,14 +122,22 @@ bool followsFromGuest(const Problem &cause, const Problem &effect)
     return effect.guest == cause.guest && isAnyOf(effect, {GuestCannotFailOver, Check});
 }
 
-bool explains(const Problem &cause, const Problem &effect)
+bool followsFromNetworkLoss(const Problem &loss, const Problem &effect)
+{
+    return lacksFactFrom(loss.node, effect) || isLostFailover(effect)
+        || isCheck(effect, {"corosync.link"_L1, "corosync.qnetd"_L1})
+        || (effect.node == loss.node
+            && (effect.kind == ProblemKind::NodeUnreachable || isAboutVotes(effect)));
+}
+
+bool followsFromCause(const Problem &cause, const Problem &effect)
 {
     using enum ProblemKind;
-    if (isSettingProblem(effect)) // it remains when any other problem is fixed
-        return false;
-    if (isNodeProblem(cause.kind))
-        return followsFromNodeLoss(cause, effect);
     switch (cause.kind) {
+    case NetworkLost:
+        return followsFromNetworkLoss(cause, effect);
+    case ProblemKind::NodeStorage: // the probes need temporary files
+        return cause.verdict == VerdictKind::Failover && effect.kind == FailoverUnknown;
     case ClusterUnreachable:
         return effect.state == VerdictState::Unknown;
     case NodeUnreachable:
@@ -157,6 +167,9 @@ bool explains(const Problem &cause, const Problem &effect)
         return effect.kind == GuestDown && effect.guest == cause.guest;
     case NewerWrites:
         return effect.guest == cause.guest && isAnyOf(effect, {Replica, GuestCannotFailOver});
+    case Check:
+        return effect.kind == Replica && isCheck(cause, {"corosync.link"_L1})
+            && namesEndOfLink(effect.consequence, cause.consequence);
     case Pool:
         return followsFromPool(cause, effect);
     case RunsTwice:
@@ -179,6 +192,15 @@ bool explains(const Problem &cause, const Problem &effect)
     default:
         return false;
     }
+}
+
+bool explains(const Problem &cause, const Problem &effect)
+{
+    if (isSettingProblem(effect)) // it remains when any other problem is fixed
+        return false;
+    if (isNodeProblem(cause.kind))
+        return followsFromNodeLoss(cause, effect);
+    return waitsForResource(effect, cause) || followsFromCause(cause, effect);
 }
 } // namespace
 
@@ -213,6 +235,10 @@ void applyAcceptances(Problems &problems, const QList<Acceptance> &acceptances,
         return;
     for (Problem &problem : problems) {
         const Acceptance *acceptance = firstWith(acceptances, &Acceptance::problem, problem.id());
+        if (!acceptance && !problem.formerSubject.isEmpty())
+            acceptance = firstOf(acceptances, [&problem](const Acceptance &candidate) {
+                return problem.hasId(candidate.problem);
+            });
         // The code alone covers all unchecked settings, but only silences their alerts.
         if (!acceptance && problem.kind == ProblemKind::FailoverUnknown)
             acceptance = firstWith(acceptances, &Acceptance::problem, problem.code());

@@ -3,11 +3,11 @@
 #include "core/stack/corosync/corosyncstack.h"
 
 #include "core/model/facts/firstof.h"
-#include "core/model/health/forcedquorum.h"
 #include "core/model/health/missedactivation.h"
+#include "core/model/health/problemtypes.h"
 #include "core/parse/corosyncconf.h"
 #include "core/stack/corosync/corosyncactivation.h"
-#include "core/stack/corosync/corosyncfindings.h"
+#include "core/stack/corosync/corosyncproblems.h"
 
 namespace Core
 {
@@ -20,124 +20,113 @@ bool isQdeviceRemoved(const CorosyncQuorum &quorum, const ClusterConfig *file)
 }
 
 // Both ends report a link, and each node reports the other's votes, so duplicates are dropped.
-void addVoteAndLinkFindings(QList<Finding> &findings, const Machine &node)
+void addVoteAndLinkProblems(Problems &problems, const Machine &node)
 {
-    QList<Finding> nodeFindings;
+    Problems ofNode;
     const CorosyncQuorum *quorum = freshFact(node, node.corosync);
     if (quorum && !isQdeviceRemoved(*quorum, freshFact(node, node.configuration)))
-        nodeFindings = quorumFindings(*quorum, node.corosync.evidence);
+        ofNode = missingVoteProblems(*quorum, node.corosync.evidence);
     const auto isAlreadyListed
-        = [&findings](QStringView id) { return firstWith(findings, &Finding::id, id); };
+        = [&problems](QStringView id) { return firstWith(problems, &Problem::specificCode, id); };
     const CorosyncLinks *links = freshFact(node, node.corosyncLinks);
     if (links && !isAlreadyListed(u"corosync.link"))
-        nodeFindings << linkFindings(*links, node.corosyncLinks.evidence);
+        ofNode << downLinkProblems(*links, node.corosyncLinks.evidence);
     const CorosyncLinkStats *stats = freshFact(node, node.corosyncLinkStats);
     if (stats && !isAlreadyListed(u"corosync.flapping"))
-        nodeFindings << lostLinkFindings(*stats, node.corosyncLinkStats.evidence);
-    for (const Finding &finding : std::as_const(nodeFindings)) {
-        if (!firstWith(findings, &Finding::text, finding.text))
-            findings << finding;
+        ofNode << lostLinkProblems(*stats, node.corosyncLinkStats.evidence);
+    for (const Problem &problem : std::as_const(ofNode)) {
+        if (!firstWith(problems, &Problem::consequence, problem.consequence))
+            problems << problem;
     }
 }
 
 // Explains from the quorum server's own report why the nodes do not get its vote.
-void addQuorumServerFindings(QList<Finding> &findings, const Machine &server,
+void addQuorumServerProblems(Problems &problems, const Machine &server,
                              const ClusterSnapshot &snapshot)
 {
-    const bool missed = firstWith(findings, &Finding::id, u"corosync.thirdvote");
+    const bool missed = firstWith(problems, &Problem::specificCode, u"corosync.thirdvote");
     if (!missed || server.kind != MachineKind::QuorumServer || !isMachineReachable(server))
         return;
     const std::optional<Error> &error = server.qnetd.error;
     if (error && error->kind == ErrorKind::CommandFailed)
-        findings << makeProbeFinding("corosync.qnetd", Severity::Warning, error->what.source,
-                                     error->what.args, server.qnetd.evidence);
+        problems << makeProblem(QStringLiteral("corosync.qnetd"), server.name.text(), error->what,
+                                server.qnetd.evidence);
     const QnetdClusters *servedClusters = freshFact(server, server.qnetd);
     if (servedClusters && !snapshot.clusterName.isEmpty()
         && !servedClusters->names.contains(snapshot.clusterName))
-        findings << makeProbeFinding(
-            "corosync.qnetd", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core", "No node of cluster %1 is connected to corosync-qnetd on %2"),
-            {snapshot.clusterName, server.name.text()}, server.qnetd.evidence);
+        problems << makeProblem(
+            QStringLiteral("corosync.qnetd"), snapshot.clusterName,
+            Message::tr("No node of cluster %1 is connected to corosync-qnetd on %2",
+                        {snapshot.clusterName, server.name.text()}),
+            server.qnetd.evidence);
 }
 
 // A file that corosync rejected would otherwise go unnoticed until its next start.
-void addConfigDriftFindings(QList<Finding> &findings, const Machine &node)
+void addConfigDriftProblems(Problems &problems, const Machine &node)
 {
     const QuorumState *quorum = freshFact(node, node.quorum);
     const ClusterConfig *file = freshFact(node, node.configuration);
     const CorosyncVersions *running = freshFact(node, node.corosyncVersions);
     if (isMachineReachable(node) && node.configuration.error
         && node.configuration.error->kind == ErrorKind::ParseFailed)
-        findings << makeProbeFinding(
-            "corosync.broken", Severity::Error,
-            QT_TRANSLATE_NOOP("Core",
-                              "corosync.conf on %1 is invalid. corosync is still "
-                              "running, but its next start will fail"),
-            {node.name.text()}, node.configuration.evidence);
+        problems << makeProblem(QStringLiteral("corosync.broken"), node.name.text(),
+                                Message::tr("corosync.conf on %1 is invalid. corosync is still "
+                                            "running, but its next start will fail",
+                                            {node.name.text()}),
+                                node.configuration.evidence);
     else if (quorum && file && quorum->configVersion > 0 && file->version
              && *file->version != quint32(quorum->configVersion))
-        findings << makeProbeFinding(
-            "corosync.version", Severity::Warning,
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "%1 has loaded version %2 of corosync.conf, but the file on disk is version %3"),
-            {node.name.text(), qint64(quorum->configVersion), qint64(*file->version)},
+        problems << makeProblem(
+            QStringLiteral("corosync.version"), node.name.text(),
+            Message::tr(
+                "%1 has loaded version %2 of corosync.conf, but the file on disk is version %3",
+                {node.name.text(), qint64(quorum->configVersion), qint64(*file->version)}),
             node.configuration.evidence);
     else if (running && running->token && file && file->totemToken && file->nodes.size() == 2
              && running->token != file->totemToken)
-        findings << makeProbeFinding(
-            "corosync.version", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core",
-                              "%1 uses a token timeout of %2, but corosync.conf has %3. To load "
-                              "the file, run “corosync-cfgtool -R”"),
-            {node.name.text(), *running->token, *file->totemToken}, node.corosyncVersions.evidence);
+        problems << makeProblem(
+            QStringLiteral("corosync.version"), node.name.text(),
+            Message::tr("%1 uses a token timeout of %2, but corosync.conf has %3. To load "
+                        "the file, run “corosync-cfgtool -R”",
+                        {node.name.text(), *running->token, *file->totemToken}),
+            node.corosyncVersions.evidence);
     else if (running && running->consensus && file && file->totemConsensus
              && file->totemConsensus->count() > 0 && running->consensus != file->totemConsensus)
-        findings << makeProbeFinding(
-            "corosync.version", Severity::Warning,
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "%1 uses a consensus timeout of %2, but corosync.conf has %3. To load "
-                "the file, run “corosync-cfgtool -R”"),
-            {node.name.text(), *running->consensus, *file->totemConsensus},
+        problems << makeProblem(
+            QStringLiteral("corosync.version"), node.name.text(),
+            Message::tr("%1 uses a consensus timeout of %2, but corosync.conf has %3. To load "
+                        "the file, run “corosync-cfgtool -R”",
+                        {node.name.text(), *running->consensus, *file->totemConsensus}),
             node.corosyncVersions.evidence);
 }
 
-void addMissedVersionFinding(QList<Finding> &findings, const Machine &node,
+void addMissedVersionProblem(Problems &problems, const Machine &node,
                              const ClusterSnapshot &snapshot)
 {
     const std::optional<int> version = missedVersion(node.name, snapshot);
     if (!version)
         return;
-    findings << makeProbeFinding(
-        "corosync.missed", Severity::Error,
-        QT_TRANSLATE_NOOP(
-            "Core",
-            "%1 cannot rejoin without version %2 of corosync.conf. Run this command on it: %3"),
-        {node.name.text(), qint64(*version), corosyncRejoinCommand(node.name, snapshot)},
+    problems << makeProblem(
+        QStringLiteral("corosync.missed"), node.name.text(),
+        Message::tr(
+            "%1 cannot rejoin without version %2 of corosync.conf. Run this command on it: %3",
+            {node.name.text(), qint64(*version), corosyncRejoinCommand(node.name, snapshot)}),
         node.configuration.evidence);
 }
 } // namespace
 
-QList<Finding> CorosyncStack::findings(const ClusterSnapshot &snapshot) const
+Problems CorosyncStack::checks(const ClusterSnapshot &snapshot) const
 {
-    QList<Finding> findings;
-    if (const std::optional<Problem> forced = forcedQuorumProblem(snapshot)) {
-        findings << Finding{.id = QStringLiteral("corosync.forced"),
-                            .severity = Severity::Warning,
-                            .text = forced->summary,
-                            .evidence = forced->evidence,
-                            .reason = forced->nextStep};
-    }
+    Problems problems;
     for (const Machine &machine : snapshot.machines) {
-        addVoteAndLinkFindings(findings, machine);
+        addVoteAndLinkProblems(problems, machine);
         if (machine.providers.contains(QStringLiteral("corosync")))
-            addConfigDriftFindings(findings, machine);
-        addMissedVersionFinding(findings, machine, snapshot);
+            addConfigDriftProblems(problems, machine);
+        addMissedVersionProblem(problems, machine, snapshot);
     }
     for (const Machine &machine : snapshot.machines)
-        addQuorumServerFindings(findings, machine, snapshot);
-    return findings;
+        addQuorumServerProblems(problems, machine, snapshot);
+    return problems;
 }
 
 ActionPlan CorosyncStack::planActivation(const ActivationRequest &request,

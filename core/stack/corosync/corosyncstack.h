@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/problem.h"
 #include "core/stack/stack.h"
 
 namespace Core
@@ -14,7 +15,7 @@ public:
 
     // Reports a missing QDevice vote, a failed redundant link, and a configuration file that
     // differs from the running one.
-    QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
+    Problems checks(const ClusterSnapshot &snapshot) const override;
     ActionPlan planActivation(const ActivationRequest &request,
                               const ClusterSnapshot &snapshot) const override;
 

@@ -107,6 +107,8 @@ Problems resourceProblems(const PacemakerStatus &status, const EvidenceRef &evid
                 ? Message::tr("Run “Start the whole cluster” if Binôme stopped it. Otherwise, set "
                               "stop-all-resources to false")
                 : Message::tr("Run “Start the whole cluster”, or end the standby")};
+    if (status.options.stopsAll)
+        problems.last().statusEntry = StatusEntry{QStringLiteral("pacemaker.stopped")};
     for (Problem &problem : problems) {
         problem.evidence = {evidence};
         if (problem.wording)

@@ -11,10 +11,10 @@
 #include "core/stack/corosync/corosyncstack.h"
 #include "core/stack/pacemaker/pacemakereffects.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
-#include "core/stack/pacemaker/pacemakerfindings.h"
 #include "core/stack/pacemaker/pacemakerplacement.h"
 #include "core/stack/pacemaker/pacemakerplan.h"
 #include "core/stack/pacemaker/pacemakerprobes.h"
+#include "core/stack/pacemaker/pacemakerproblems.h"
 #include "core/stack/pacemaker/pacemakerscripts.h"
 #include "core/stack/pacemaker/pacemakerservice.h"
 
@@ -138,7 +138,18 @@ public:
     {
         return predictNetworkLoss(guest, snapshot);
     }
-    QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
+    Problems checks(const ClusterSnapshot &snapshot) const override
+    {
+        return pacemakerChecks(snapshot) + CorosyncStack::checks(snapshot);
+    }
+    bool reliesOnBmcs(const ClusterSnapshot &snapshot) const override
+    {
+        return !fencesOnlyWithSbd(snapshot);
+    }
+    void describeMaintenance(Problem &mode, const ClusterSnapshot &snapshot) const override
+    {
+        describePacemakerMode(mode, snapshot);
+    }
     bool isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const override
     {
         return isPacemakerNodeOutOfService(node, snapshot);
@@ -337,23 +348,6 @@ Consequence PacemakerStack::memory(const QList<GuestView> &guests, const NodeNam
             Message::tr("no VMs or containers to restart on %1", {to.text()}),
             QStringLiteral("rule 20"),
             {machineOf(snapshot, to).pacemaker.evidence}};
-}
-
-QList<Finding> PacemakerStack::findings(const ClusterSnapshot &snapshot) const
-{
-    QList<Finding> findings;
-    CibVersions versions;
-    for (const Machine &machine : snapshot.machines)
-        versions = mergedCibVersions(versions, machine.cibVersions.value.value_or(CibVersions()));
-    const Machine *reporter = firstOf(snapshot.machines, [&snapshot](const Machine &machine) {
-        return pacemakerStatusOn(machine.name, snapshot); // all nodes report the same status
-    });
-    if (reporter)
-        findings
-            = pacemakerFindings(*reporter->pacemaker.value, reporter->pacemaker.evidence, versions);
-    EvidenceRef evidence;
-    const PacemakerPins pins = pinsIn(snapshot, &evidence);
-    return findings + pinFindings(pins, evidence, versions) + CorosyncStack::findings(snapshot);
 }
 
 // The DRBD agent would treat a role that it did not set as a failure. Pacemaker does not report

@@ -3,6 +3,7 @@
 #include "core/stack/pve/guestfailures.h"
 
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/problemtypes.h"
 #include "core/stack/pve/clustertasks.h"
 
 #include <QHash>
@@ -163,7 +164,7 @@ Message summaryOf(const GuestFailure &failure)
     return Message::tr("HA error on %1: %2", args);
 }
 
-QList<Finding> haFailureFindings(const ClusterSnapshot &snapshot)
+Problems haFailureProblems(const ClusterSnapshot &snapshot)
 {
     const HaStatus *ha = mostReliableHaStatus(snapshot);
     if (!ha || std::ranges::none_of(ha->services, isInHaError))
@@ -172,18 +173,18 @@ QList<Finding> haFailureFindings(const ClusterSnapshot &snapshot)
     guests.removeIf(
         [](const GuestView &guest) { return !guest.service || !isInHaError(*guest.service); });
     const QMap<int, GuestFailure> failures = guestFailuresOf(guests, snapshot, {});
-    QList<Finding> findings;
+    Problems problems;
     for (auto failure = failures.cbegin(); failure != failures.cend(); ++failure) {
         const Machine &machine = machineOf(snapshot, failure->node);
-        Finding finding = makeProbeFinding(
-            "pve.guestfailure", Severity::Error,
-            QT_TRANSLATE_NOOP("Core", "Guest %1 needs attention. %2"),
-            {QString::number(failure.key()), MessageList{summaryOf(*failure)}},
+        Problem problem = makeProblem(
+            QStringLiteral("pve.guestfailure"), QString::number(failure.key()),
+            Message::tr("Guest %1 needs attention. %2",
+                        {QString::number(failure.key()), MessageList{summaryOf(*failure)}}),
             failure->upid.isEmpty() ? machine.pveHaMessages.evidence : machine.pveTasks.evidence);
-        finding.guest = failure.key();
-        finding.since = Since{failure->at};
-        findings << finding;
+        problem.guest = failure.key();
+        problem.since = Since{failure->at};
+        problems << problem;
     }
-    return findings;
+    return problems;
 }
 } // namespace Core

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/model/facts/guests.h"
-#include "core/model/health/finding.h"
+#include "core/model/health/problem.h"
 
 // Why the last start, stop or migration of a guest failed on Proxmox VE 4 to 9. Pure; any thread.
 namespace Core
@@ -27,5 +27,5 @@ QMap<int, GuestFailure> guestFailuresOf(const QList<GuestView> &guests,
 Message summaryOf(const GuestFailure &failure); // "Start failed on pve1: ..."
 
 // One check result for each guest that HA has given up on for a known reason.
-QList<Finding> haFailureFindings(const ClusterSnapshot &snapshot);
+Problems haFailureProblems(const ClusterSnapshot &snapshot);
 } // namespace Core

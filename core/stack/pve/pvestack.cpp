@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/problemtypes.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/proxmoxve.h"
@@ -53,64 +54,54 @@ PveModeChanges modeChangesIn(const ClusterSnapshot &snapshot)
 }
 
 // The manager's status is the same on every node.
-QList<Finding> haModeFindings(const ClusterSnapshot &snapshot)
+void describeHaMode(Problem &mode, const ClusterSnapshot &snapshot)
 {
-    const PveModeChanges turns = modeChangesIn(snapshot);
-    for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
-        FindingCollector findings{node.evidence};
-        if (!node.reported.old && node.reported.disarmed) {
-            findings.add("pve.disarmed", Severity::Warning,
-                         QT_TRANSLATE_NOOP("Core",
-                                           "HA is disarmed. Guests are not monitored or recovered "
-                                           "until it is armed again"));
-            findings.all.last().since = modeSince({}, turns);
-        }
-        for (const PveHaNode &haNode :
-             node.reported.old ? QList<PveHaNode>() : node.reported.nodes) {
-            if (haNode.state != PveNodeState::Maintenance && !haNode.maintenanceRequested)
-                continue;
-            Finding &finding = findings.add(
-                "pve.maintenance", Severity::Warning,
-                QT_TRANSLATE_NOOP("Core",
-                                  "%1 is in maintenance, which persists across reboots. No HA "
-                                  "guest starts there until maintenance is ended"),
-                {haNode.name.text()});
-            finding.about = haNode.name;
-            finding.since = modeSince(haNode.name, turns);
-        }
-        if (!findings.all.isEmpty())
-            return findings.all;
+    const auto reports = reportsOfFact(snapshot, &Machine::pveHa);
+    const auto *current
+        = firstOf(reports, [](const NodeFact<PveHaStatus> &node) { return !node.reported.old; });
+    if (!current)
+        return;
+    mode.evidence = {current->evidence};
+    mode.since = modeSince(mode.node, modeChangesIn(snapshot));
+    if (mode.node.isEmpty()) {
+        mode.statusEntry = StatusEntry{QStringLiteral("pve.disarmed")};
+        mode.consequence = Message::tr(
+            "HA is disarmed. Guests are not monitored or recovered until it is armed again");
+    } else {
+        mode.statusEntry = StatusEntry{QStringLiteral("pve.maintenance")};
+        mode.consequence = Message::tr("%1 is in maintenance, which persists across reboots. No HA "
+                                       "guest starts there until maintenance is ended",
+                                       {mode.node.text()});
     }
-    return {};
 }
 
-QList<Finding> haFaultFindings(const ClusterSnapshot &snapshot)
+Problems haFaultProblems(const ClusterSnapshot &snapshot)
 {
-    QList<Finding> findings;
+    Problems problems;
     for (const NodeName &node : nodesOf(snapshot)) {
         const Machine &machine = machineOf(snapshot, node);
         const std::optional<Error> &error = machine.pveHa.error;
         if (isMachineReachable(machine) && error && error->detail.contains(u"Permission denied"))
-            findings << makeProbeFinding(
-                "pve.permissions", Severity::Warning,
-                QT_TRANSLATE_NOOP(
-                    "Core",
+            problems << makeProblem(
+                QStringLiteral("pve.permissions"), node.text(),
+                Message::tr(
                     "The user on %1 has no permission to read /etc/pve, so the cluster state is "
-                    "unknown. Log in as root, or allow this user to use sudo"),
-                {node.text()}, machine.pveHa.evidence);
+                    "unknown. Log in as root, or allow this user to use sudo",
+                    {node.text()}),
+                machine.pveHa.evidence);
         const Message fault = haDaemonFaultOf(node, snapshot);
         const PveHaStatus *status = freshFact(machine, machine.pveHa);
         // Some sites stop the HA daemons on purpose while no guest is under HA.
         if (fault.isEmpty() || !status
             || (status->services.isEmpty() && status->resources.isEmpty()))
             continue;
-        findings << makeProbeFinding(
-            "pve.services", Severity::Warning,
-            QT_TRANSLATE_NOOP("Core", "HA cannot recover guests on %1: %2"),
-            {node.text(), MessageList{fault}}, machine.pveHa.evidence);
-        findings.last().about = node;
+        problems << makeProblem(
+            QStringLiteral("pve.services"), node.text(),
+            Message::tr("HA cannot recover guests on %1: %2", {node.text(), MessageList{fault}}),
+            machine.pveHa.evidence);
+        problems.last().node = node;
     }
-    return findings;
+    return problems;
 }
 
 // The only sign that the master has changed is a delayed recovery.
@@ -183,7 +174,11 @@ public:
                                                    const ClusterSnapshot &snapshot) const override;
     QList<Consequence> nonGuestLosses(const NodeName &survivor,
                                       const ClusterSnapshot &snapshot) const override;
-    QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
+    Problems checks(const ClusterSnapshot &snapshot) const override;
+    void describeMaintenance(Problem &mode, const ClusterSnapshot &snapshot) const override
+    {
+        describeHaMode(mode, snapshot);
+    }
     bool isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const override;
     void applyVerb(const Verb &verb, const QList<GuestView> &guests,
                    ClusterSnapshot &snapshot) const override
@@ -355,11 +350,10 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
     return effectOnSurvivorGuest(guest, to, snapshot).value_or(result(Fate::Restarts, ""));
 }
 
-QList<Finding> PveStack::findings(const ClusterSnapshot &snapshot) const
+Problems PveStack::checks(const ClusterSnapshot &snapshot) const
 {
-    return haModeFindings(snapshot) + haFaultFindings(snapshot) + haFailureFindings(snapshot)
-        + unfinishedStopFindings(snapshot) + poolFindings(snapshot)
-        + CorosyncStack::findings(snapshot);
+    return haFaultProblems(snapshot) + haFailureProblems(snapshot) + leftoverStopProblems(snapshot)
+        + CorosyncStack::checks(snapshot);
 }
 
 bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const

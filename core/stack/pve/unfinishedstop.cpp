@@ -4,6 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/jobs.h"
+#include "core/model/health/problemtypes.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -46,7 +47,7 @@ Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
     return {};
 }
 
-QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
+Problems leftoverStopProblems(const ClusterSnapshot &snapshot)
 {
     const auto isStop = [](const Job &job) { return job.intent.kind == JobKind::ClusterStop; };
     if (!unfinishedStopProblems(snapshot).isEmpty()
@@ -54,13 +55,13 @@ QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
         return {};
     for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!node.reported.awaitingClusterStart.isEmpty())
-            return {makeProbeFinding(
-                "pve.unfinishedStop", Severity::Warning,
-                QT_TRANSLATE_NOOP(
-                    "Core",
+            return {makeProblem(
+                QStringLiteral("pve.unfinishedStop"), QString::fromLatin1(stoppedGuestsFile),
+                Message::tr(
                     "A cluster stop has not finished. “Start the whole cluster” starts the guests "
-                    "listed in %1. Delete that file to keep their current state"),
-                {QString::fromLatin1(stoppedGuestsFile)}, node.evidence)};
+                    "listed in %1. Delete that file to keep their current state",
+                    {QString::fromLatin1(stoppedGuestsFile)}),
+                node.evidence)};
     }
     return {};
 }

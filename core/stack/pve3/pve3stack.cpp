@@ -13,9 +13,9 @@
 #include "core/stack/pve3/activateplan.h"
 #include "core/stack/pve3/clusvcadm.h"
 #include "core/stack/pve3/haguests.h"
-#include "core/stack/pve3/pve3findings.h"
 #include "core/stack/pve3/pve3plan.h"
 #include "core/stack/pve3/pve3probes.h"
+#include "core/stack/pve3/pve3problems.h"
 #include "core/stack/pve3/rescueplan.h"
 
 #include <algorithm>
@@ -144,9 +144,9 @@ class Pve3Stack : public Stack
 {
 public:
     Pve3Stack();
-    QList<Finding> findings(const ClusterSnapshot &snapshot) const override
+    Problems checks(const ClusterSnapshot &snapshot) const override
     {
-        return cmanFindings(snapshot);
+        return cmanProblems(snapshot);
     }
     std::optional<FailoverTimes> times(const NodeName &lost,
                                        const ClusterSnapshot &snapshot) const override;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/verbs/endstate.h"
 #include "core/model/health/forcedquorum.h"
+#include "core/model/health/statusfindings.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/pveguests.h"
@@ -83,7 +84,9 @@ private slots:
             = withOutput(settled.snapshot(), pve1, "corosync-quorum", forcedOutput);
         QCOMPARE(urgentProblem(now, PvePair::at()).value_or(Problem()).kind,
                  ProblemKind::QuorumForced);
-        QVERIFY(PvePair::found(healthOf(withForcedQuorum(), {}), u"corosync.forced"_s));
+        QCOMPARE(std::ranges::count(statusFindingsOf(withForcedQuorum()), u"corosync.forced"_s,
+                                    &Finding::id),
+                 1);
         for (const ClusterSnapshot &other :
              {PvePair().snapshot(), settled.snapshot(), withoutQuorum(), clusterAfterRejoin()})
             QVERIFY(!forcedQuorumProblem(other));

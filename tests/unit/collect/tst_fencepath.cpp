@@ -3,7 +3,7 @@
 #include "core/collect/bmcwatch.h"
 #include "core/collect/fencepathwatch.h"
 #include "core/collect/poweranswer.h"
-#include "core/model/health/checkproblems.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/health/verdicts.h"
 #include "tests/fakecluster/faketransport.h"
 #include "tests/testmain.h"
@@ -31,7 +31,7 @@ Expected<PowerState> refusedLoginResult()
 
 QList<Finding> fencePathResults(const ClusterSnapshot &snapshot)
 {
-    QList<Finding> results = checkResultsOf(snapshot);
+    QList<Finding> results = statusFindingsOf(snapshot);
     results.removeIf([](const Finding &result) { return result.id != u"fence.path"; });
     return results;
 }

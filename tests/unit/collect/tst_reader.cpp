@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/machineprobes.h"
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "tests/fakecluster/fakeprovider.h"
 #include "tests/testmain.h"
 #include "tests/unit/probechannel.h"
@@ -226,7 +227,7 @@ void TstReader::aNodeWithoutPerlGetsAWarning()
     }
     snapshot.machines[NodeName(u"node1"_s)].providers = {u"net"_s};
     snapshot.machines[NodeName(u"quorum"_s)].kind = MachineKind::QuorumServer;
-    QList<Finding> findings = healthOf(snapshot).findings;
+    QList<Finding> findings = statusFindingsOf(snapshot);
     findings.removeIf([](const Finding &finding) { return finding.id != u"health.noPerl"; });
     QCOMPARE(findings.size(), 1);
     QCOMPARE(findings.first().about, NodeName(u"node2"_s));

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/model/health/drbdfindings.h"
+#include "core/model/health/drbdconfigproblems.h"
 #include "core/model/health/drbdpolicy.h"
 #include "core/parse/drbdconf.h"
 #include "core/stack/stacks.h"
@@ -36,8 +36,8 @@ ClusterSnapshot cluster(const QByteArray &first, const QByteArray &second)
 QStringList ids(const QByteArray &first, const QByteArray &second)
 {
     QStringList found;
-    for (const Finding &finding : drbdFindings(cluster(first, second)))
-        found << finding.id;
+    for (const Problem &problem : drbdConfigProblems(cluster(first, second)))
+        found << problem.code();
     return found;
 }
 
@@ -108,7 +108,7 @@ private slots:
 
     void bothNodesShareOneFinding()
     {
-        const QList<Finding> found = drbdFindings(cluster(resource(""), resource("")));
+        const Problems found = drbdConfigProblems(cluster(resource(""), resource("")));
         QCOMPARE(found.size(), 1);
         QCOMPARE(found.first().evidence.size(), 2);
     }
@@ -122,7 +122,7 @@ private slots:
             machine.providers = {QStringLiteral("pacemaker")};
             machine.pacemaker = Sample::observedFact(machine.name, "crm-mon", status);
         }
-        QVERIFY(drbdFindings(withDetectedStack(snapshot)).isEmpty());
+        QVERIFY(drbdConfigProblems(withDetectedStack(snapshot)).isEmpty());
     }
 
     void differingNodesAreReported()
@@ -138,7 +138,7 @@ private slots:
         const QByteArray text = resource(calm + fenced + "net { allow-two-primaries; }");
         ClusterSnapshot snapshot = cluster(text, text);
         snapshot.machines[Sample::node(2)].running.value = RunningGuests{};
-        QVERIFY(drbdFindings(snapshot).isEmpty());
+        QVERIFY(drbdConfigProblems(snapshot).isEmpty());
     }
 
     void unreachableMachinesProduceNoFindings()
@@ -146,7 +146,7 @@ private slots:
         ClusterSnapshot snapshot = cluster(resource(""), resource(""));
         for (Machine &machine : snapshot.machines)
             machine.contact.state = ContactState::Silent;
-        QVERIFY(drbdFindings(snapshot).isEmpty());
+        QVERIFY(drbdConfigProblems(snapshot).isEmpty());
     }
 
     void policiesAreDescribed()

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
@@ -64,7 +65,7 @@ void TstHealth::differingConfigurationIsAFinding()
     ClusterSnapshot s = healthy();
     s.machines[node(1)].configFile = observedFact(node(1), "sum", ConfigFile{"aa"});
     s.machines[node(2)].configFile = observedFact(node(2), "sum", ConfigFile{"bb"});
-    const QList<Finding> findings = healthOf(s).findings;
+    const QList<Finding> findings = statusFindingsOf(s);
     QVERIFY(!findings.isEmpty());
     QCOMPARE(findings.first().id, QStringLiteral("C15"));
 }

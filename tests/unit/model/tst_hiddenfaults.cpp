@@ -3,10 +3,10 @@
 #include "core/parse/corosync.h"
 #include "core/parse/corosynclinks.h"
 #include "core/parse/pacemaker.h"
-#include "core/stack/corosync/corosyncfindings.h"
-#include "core/stack/pacemaker/pacemakerfindings.h"
+#include "core/stack/corosync/corosyncproblems.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
 
 #include <QFile>
 #include <QTest>
@@ -21,14 +21,19 @@ QByteArray captured(const QString &file)
     return opened.open(QIODevice::ReadOnly) ? opened.readAll() : QByteArray();
 }
 
-QList<Finding> findingsIn(const QString &file)
+Problems problemsIn(const QString &file)
 {
     const QByteArray text = captured(file);
     if (file.startsWith(QStringLiteral("corosync-quorum")))
-        return quorumFindings(parseQuorumtool(text).value(), {});
+        return missingVoteProblems(parseQuorumtool(text).value(), {});
     if (file.startsWith(QStringLiteral("corosync-links")))
-        return linkFindings(parseCfgtool(text).value(), {});
-    return pacemakerFindings(parseCrmMon(text).value(), {});
+        return downLinkProblems(parseCfgtool(text).value(), {});
+    PacemakerPair::Outputs outputs;
+    for (auto &probes : outputs.byNode)
+        probes[QStringLiteral("crm-mon")] = text;
+    Problems problems = healthOf(outputs.snapshot()).problems;
+    problems.removeIf([](const Problem &problem) { return !problem.statusEntry; });
+    return problems;
 }
 } // namespace
 
@@ -81,8 +86,8 @@ void TstHiddenFaults::hiddenFaultIsReported()
     QFETCH(QString, file);
     QFETCH(QString, sentence);
     QStringList renderedFindingTexts;
-    for (const Finding &finding : findingsIn(file))
-        renderedFindingTexts << rendered(finding.text, QLocale::c());
+    for (const Problem &problem : problemsIn(file))
+        renderedFindingTexts << rendered(problem.consequence, QLocale::c());
     QVERIFY2(renderedFindingTexts.contains(sentence), qPrintable(renderedFindingTexts.join(u'\n')));
 }
 
@@ -98,7 +103,7 @@ void TstHiddenFaults::healthyStateHasNoFinding_data()
 void TstHiddenFaults::healthyStateHasNoFinding()
 {
     QFETCH(QString, file);
-    QCOMPARE(findingsIn(file).size(), 0);
+    QCOMPARE(problemsIn(file).size(), 0);
 }
 
 BINOME_TEST(TstHiddenFaults)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/statusfindings.h"
 #include "core/parse/corosynclinks.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
@@ -49,7 +50,7 @@ ClusterSnapshot snapshotAfterOutputs(const QByteArrayList &answers)
 QStringList linkFindingsOf(const ClusterSnapshot &snapshot)
 {
     QStringList linkFindingTexts;
-    for (const Finding &finding : kindOf(snapshot).findings(snapshot)) {
+    for (const Finding &finding : statusFindingsOf(snapshot)) {
         if (finding.id == u"corosync.flapping")
             linkFindingTexts << rendered(finding.text, QLocale::c()) + u" <- "_s
                     + finding.evidence.value(0).probe.text();

@@ -3,6 +3,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/snapshotdiff.h"
+#include "core/model/health/statusfindings.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
 
@@ -99,7 +100,7 @@ private slots:
                  QStringLiteral("No failover if node1 fails: 100 and 101 would stay down"));
         QVERIFY(rendered(health.nextFailure.reason)
                     .startsWith(QStringLiteral("node2 is not in the fence domain")));
-        QCOMPARE(health.findings.first().id, QStringLiteral("health.nextFailure"));
+        QCOMPARE(statusFindingsOf(s).first().id, QStringLiteral("health.nextFailure"));
     }
 
     void aLateFenceToolReplyIsInconclusive()

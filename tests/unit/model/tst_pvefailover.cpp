@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/facts/calendarevent.h"
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/stack/pve/haservices.h"
 #include "tests/testmain.h"
@@ -297,7 +298,7 @@ void TstPveFailover::missingRightsAreNamed()
     const Health health = healthOf(now);
     QVERIFY(PvePair::found(health, u"pve.permissions"_s));
     QCOMPARE(health.nextFailure.state, VerdictState::Unknown);
-    for (const Finding &finding : health.findings)
+    for (const Finding &finding : statusFindingsOf(health, now))
         QVERIFY(!logText(finding.text).contains(u"not in the cluster"_s));
 }
 

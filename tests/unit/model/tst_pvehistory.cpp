@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidentconditions.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/health/statusfindings.h"
 #include "core/parse/pvehistory.h"
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
@@ -172,7 +173,7 @@ private slots:
         const QString reason = u"Start failed on pve2: zfs error: dataset does not exist"_s;
         QCOMPARE(failureText(day, 101, 10LL * 86'400), reason);
         QStringList findings;
-        for (const Finding &finding : healthOf(day.snapshot()).findings) {
+        for (const Finding &finding : statusFindingsOf(day.snapshot())) {
             if (finding.id == u"pve.guestfailure")
                 findings << logText(finding.text);
         }

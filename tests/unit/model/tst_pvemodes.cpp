@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/facts/firstof.h"
+#include "core/model/health/statusfindings.h"
 #include "core/parse/proxmoxve.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
@@ -67,9 +69,9 @@ void TstPveModes::theStartTimeRequiresAllNodeJournals()
     pair.disarmed = true;
     ClusterSnapshot snapshot = pair.snapshot();
     const auto since = [&snapshot] {
-        const QList<Finding> findings = kindOf(snapshot).findings(snapshot);
-        return findings.isEmpty() || findings[0].id != u"pve.disarmed"_s ? std::nullopt
-                                                                         : findings[0].since;
+        const QList<Finding> findings = statusFindingsOf(snapshot);
+        const Finding *mode = firstWith(findings, &Finding::id, u"pve.disarmed"_s);
+        return mode ? mode->since : std::nullopt;
     };
     snapshot.machines[pve1].pveModes.value = PveModeChanges{{{5000, {}, true}}};
     QVERIFY(!since());

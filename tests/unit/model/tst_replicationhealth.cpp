@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "core/parse/drbdlog.h"
 #include "tests/testmain.h"
 #include "tests/unit/sample.h"
@@ -151,11 +152,12 @@ private slots:
     void eachDivergedResourceIsReported()
     {
         const DrbdSideSpec half{Role::Primary, DiskState::UpToDate, oneMebi};
-        const Health health
-            = healthOf(withDisconnectedMinor(2, half, half, withDisconnectedMinor(1, half, half)));
+        const ClusterSnapshot apart
+            = withDisconnectedMinor(2, half, half, withDisconnectedMinor(1, half, half));
+        const Health health = healthOf(apart);
         QCOMPARE(rendered(health.data.reason), QStringLiteral("also affected: r2"));
         QStringList reported;
-        for (const Finding &finding : health.findings) {
+        for (const Finding &finding : statusFindingsOf(apart)) {
             if (finding.id == QStringLiteral("health.data"))
                 reported << rendered(finding.text).left(12);
         }

@@ -147,13 +147,13 @@ private slots:
         const ClusterSnapshot cluster = withListings({}, ownerListing, {.written = 409600});
         QVERIFY(findingTextOf(guestPlanOf(VerbKind::Replicate, 101, cluster), "replica.diverged")
                     .endsWith(u"This action erases them"));
-        const QJsonValue volume = QJsonDocument::fromJson(
-            Ctl::replicationDocument(cluster, nullptr, PvePair::at()))[u"jobs"][0][u"volumes"][0];
+        const QJsonValue volume = QJsonDocument::fromJson(Ctl::replicationDocument(
+            cluster, healthOf(cluster).data, nullptr, PvePair::at()))[u"jobs"][0][u"volumes"][0];
         QCOMPARE(volume[u"state"], u"diverged"_s);
         QCOMPARE(volume[u"ageSeconds"], 300);
         QCOMPARE(volume[u"writtenBytes"], 8192);
         QCOMPARE(volume[u"writtenOnTargetBytes"], 409600);
-        QVERIFY(Ctl::replicationText(cluster, nullptr, PvePair::at())
+        QVERIFY(Ctl::replicationText(cluster, healthOf(cluster).data, nullptr, PvePair::at())
                     .simplified()
                     .contains(u"tank:vm-101-disk-0 Diverged pve1 5 min 8"));
     }

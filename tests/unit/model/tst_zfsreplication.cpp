@@ -3,6 +3,7 @@
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationstatus.h"
 #include "core/model/health/replicationverdict.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/store/historysampler.h"
 #include "tests/testmain.h"
@@ -52,7 +53,8 @@ private slots:
         QCOMPARE(health.data.state, state);
         QVERIFY2(logText(health.data.headline).contains(headline),
                  qPrintable(logText(health.data.headline)));
-        QVERIFY(!PvePair::found(health, u"zfs.pool"_s)); // it would repeat the verdict
+        QCOMPARE(std::ranges::count(statusFindingsOf(pair.snapshot()), u"zfs.pool"_s, &Finding::id),
+                 0); // it would repeat the verdict
         QCOMPARE(checkReplicationIsCurrent(now).has_value(), state == VerdictState::Ok);
         QCOMPARE(FailureModel(now, {}).predict({{FailureKind::Hang, pve2}}).guests.last().fate,
                  fate);
@@ -64,7 +66,8 @@ private slots:
         pair.pools[1] += ZfsPair::pool("DEGRADED", 500, "rpool");
         const Health health = healthOf(pair.snapshot());
         QCOMPARE(health.data.state, VerdictState::Warning);
-        QVERIFY(PvePair::found(health, u"zfs.pool"_s));
+        QCOMPARE(std::ranges::count(statusFindingsOf(pair.snapshot()), u"zfs.pool"_s, &Finding::id),
+                 1);
         QVERIFY(checkReplicationIsCurrent(pair.snapshot()));
     }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/steps/guestplan.h"
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/parse/pacemaker.h"
 #include "core/stack/stacks.h"
@@ -111,8 +112,8 @@ void TstPacemaker::aBannedGuestStaysDown()
     QVERIFY(guest);
     QCOMPARE(kindOf(now).recovery(*guest, n1, now).fate, Fate::StaysDown);
     const Health health = healthOf(now);
-    QVERIFY(std::any_of(health.findings.cbegin(), health.findings.cend(),
-                        [](const Finding &one) { return one.id == u"pacemaker.ban"; }));
+    QVERIFY(std::ranges::any_of(statusFindingsOf(health, now),
+                                [](const Finding &one) { return one.id == u"pacemaker.ban"; }));
 }
 
 void TstPacemaker::aBanCanBeRemoved()
@@ -124,7 +125,7 @@ void TstPacemaker::aBanCanBeRemoved()
     const ClusterSnapshot banned = pair(u"2.1/guest_banned"_s);
     QCOMPARE(planVerb(verb, banned).steps.front().info.preview,
              u"crm_resource --resource vm-100 --clear"_s);
-    for (const Finding &finding : healthOf(banned).findings) // the guest's menu offers the fix
+    for (const Finding &finding : statusFindingsOf(banned)) // the guest's menu offers the fix
         QCOMPARE(finding.guest, finding.id == u"pacemaker.ban" ? guest100 : 0);
 }
 
@@ -166,7 +167,7 @@ void TstPacemaker::anUnmanagedResourceCanBeManagedAgain()
 void TstPacemaker::aBlockedGuestCanBeCleanedUp()
 {
     const ClusterSnapshot now = pair(u"3.0/guest_blocked"_s);
-    const QList<Finding> findings = healthOf(now).findings;
+    const QList<Finding> findings = statusFindingsOf(now);
     const auto failed = std::find_if(findings.cbegin(), findings.cend(), [](const Finding &one) {
         return one.id == u"pacemaker.failed";
     });

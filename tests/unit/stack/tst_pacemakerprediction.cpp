@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/nodedeparture.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/failuremodel.h"
@@ -200,6 +201,8 @@ private slots:
         outputs.replace("name=\"have-watchdog\" value=\"false\"/>",
                         "name=\"have-watchdog\" value=\"true\"/>\n<nvpair "
                         "name=\"stonith-watchdog-timeout\" value=\"10s\"/>");
+        for (auto &probes : outputs.byNode)
+            probes[u"sbd"_s] = "running\nwatchdog 5\n";
         QCOMPARE(fencingOfN1(outputs.snapshot(), mains).state, RequirementState::Met);
         QCOMPARE(openRiskCount(freshHealth(outputs.snapshot()).designRisks), 0);
     }
@@ -218,7 +221,7 @@ private slots:
         };
         const ClusterSnapshot failed = withHistory(event("success", "10") + event("failed", "11"));
         QCOMPARE(fencingOfN1(failed).state, RequirementState::NotMet);
-        QVERIFY(!findingText(freshHealth(failed).findings, "pacemaker.fencefailed").isEmpty());
+        QVERIFY(!findingText(statusFindingsOf(failed), "pacemaker.fencefailed").isEmpty());
         QCOMPARE(fencingOfN1(withHistory(event("failed", "11") + event("success", "12"))).state,
                  RequirementState::Met);
     }
@@ -232,7 +235,7 @@ private slots:
                            "task=\"monitor\"/></failures><status code")
                   .snapshot();
         QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Ok);
-        QVERIFY(findingText(freshHealth(snapshot).findings, "pacemaker.fencedevice")
+        QVERIFY(findingText(statusFindingsOf(snapshot), "pacemaker.fencedevice")
                     .endsWith(u"has recovered"));
     }
 
@@ -346,7 +349,7 @@ private slots:
 
     void failedActionsAndFailCountsAreFindings()
     {
-        const QList<Finding> findings = freshHealth(Outputs(u"start-failed"_s).snapshot()).findings;
+        const QList<Finding> findings = statusFindingsOf(Outputs(u"start-failed"_s).snapshot());
         QVERIFY(findingText(findings, "pacemaker.failedaction")
                     .startsWith(u"Failed action: start of fragile on n2"));
         QVERIFY(

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/parse/pacemaker.h"
 #include "core/stack/stacks.h"
@@ -102,7 +103,7 @@ void TstPacemakerResources::complexResourcesAreNotReportedAsDown()
 
 void TstPacemakerResources::aFailedCloneInstanceIsReported()
 {
-    const QList<Finding> findings = healthOf(clusterOf(sample())).findings;
+    const QList<Finding> findings = statusFindingsOf(clusterOf(sample()));
     QVERIFY(std::any_of(findings.cbegin(), findings.cend(), [](const Finding &one) {
         return logText(one.text) == u"locks/dlm has failed on bassoon";
     }));
@@ -135,7 +136,7 @@ void TstPacemakerResources::aLeftoverMoveConstraintIsReportedAndRemoved()
 {
     ClusterSnapshot now = clusterOf(sample());
     now.machines[oboe].pacemakerPins.value = PacemakerPins{{u"site"_s, bassoon}};
-    const QList<Finding> findings = healthOf(now).findings;
+    const QList<Finding> findings = statusFindingsOf(now);
     QVERIFY(std::any_of(findings.cbegin(), findings.cend(), [](const Finding &one) {
         return one.id == u"pacemaker.pin" && one.guest == idFromGuestName(u"site"_s);
     }));

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/model/prediction/votes.h"
 #include "core/stack/stacks.h"
@@ -71,7 +72,7 @@ void TstProxmoxVe::anUnreachableQdeviceIsDetectedEarly()
 void TstProxmoxVe::theQuorumServerReportsWhyTheVoteIsMissing()
 {
     const auto why = [](const PvePair &pair) {
-        for (const Finding &one : healthOf(pair.snapshot()).findings) {
+        for (const Finding &one : statusFindingsOf(pair.snapshot())) {
             if (one.id == u"corosync.qnetd")
                 return logText(one.text);
         }

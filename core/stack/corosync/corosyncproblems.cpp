@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/corosync/corosyncfindings.h"
+#include "core/stack/corosync/corosyncproblems.h"
+
+#include "core/model/health/problemtypes.h"
 
 #include <algorithm>
 
@@ -33,55 +35,56 @@ quint32 sharedLossCount(const LinkStats &link, const CorosyncLinkStats &stats)
 }
 } // namespace
 
-QList<Finding> quorumFindings(const CorosyncQuorum &quorum, const EvidenceRef &evidence)
+Problems missingVoteProblems(const CorosyncQuorum &quorum, const EvidenceRef &evidence)
 {
-    FindingCollector findings{evidence};
+    ProblemCollector problems{evidence};
     for (const CorosyncNode &node : quorum.nodes) {
         const QdeviceFlags nodeQdeviceFlags = node.qdevice.value_or(QdeviceFlags());
         const bool getsVote = nodeQdeviceFlags.registered && nodeQdeviceFlags.alive
             && nodeQdeviceFlags.votes && quorum.qdevice && quorum.qdevice->votes > 0;
         if (node.qdevice && !getsVote)
-            findings.add("corosync.thirdvote", Severity::Warning,
-                         missingQdeviceVoteText(nodeQdeviceFlags), {node.name.text()});
+            problems.add("corosync.thirdvote", node.name.text(),
+                         message(missingQdeviceVoteText(nodeQdeviceFlags), {node.name.text()}));
     }
-    return findings.all;
+    return problems.all;
 }
 
-QList<Finding> linkFindings(const CorosyncLinks &links, const EvidenceRef &evidence)
+Problems downLinkProblems(const CorosyncLinks &links, const EvidenceRef &evidence)
 {
-    FindingCollector findings{evidence};
+    ProblemCollector problems{evidence};
     for (const CorosyncPeer &peer : links.peers) {
         for (const CorosyncLink &link : peer.links) {
             if (!link.enabled || link.connected)
                 continue;
-            findings.add(
-                "corosync.link", Severity::Warning,
-                link.to.isEmpty() ? QT_TRANSLATE_NOOP(
-                    "Core",
-                    "Cluster link %1 is down on %2. The cluster is using the remaining links")
-                                  : QT_TRANSLATE_NOOP("Core",
-                                                      "Cluster link %1 is down from %2 to %3. The "
-                                                      "cluster is using the remaining links"),
-                {QString::number(link.number), link.from, link.to});
+            problems.add(
+                "corosync.link", QString::number(link.number),
+                message(
+                    link.to.isEmpty() ? QT_TRANSLATE_NOOP(
+                        "Core",
+                        "Cluster link %1 is down on %2. The cluster is using the remaining links")
+                                      : QT_TRANSLATE_NOOP(
+                                          "Core",
+                                          "Cluster link %1 is down from %2 to %3. The "
+                                          "cluster is using the remaining links"),
+                    {QString::number(link.number), link.from, link.to}));
         }
     }
-    return findings.all;
+    return problems.all;
 }
 
-QList<Finding> lostLinkFindings(const CorosyncLinkStats &stats, const EvidenceRef &evidence)
+Problems lostLinkProblems(const CorosyncLinkStats &stats, const EvidenceRef &evidence)
 {
     constexpr quint32 flappingThreshold = 3; // moving a cable causes one or two losses
-    FindingCollector findings{evidence};
+    ProblemCollector problems{evidence};
     for (const LinkStats &link : stats.links) {
         const quint32 lost = link.recentLosses.count - sharedLossCount(link, stats);
         const std::chrono::milliseconds within(
             link.recentLosses.since.msecsTo(link.recentLosses.last));
         if (link.connected && lost >= flappingThreshold)
-            findings.add(
-                "corosync.flapping", Severity::Warning,
-                QT_TRANSLATE_NOOP("Core", "Cluster link %1 is flapping: down %2 times in %3"),
-                {QString::number(link.number), qint64(lost), within});
+            problems.add("corosync.flapping", QString::number(link.number),
+                         Message::tr("Cluster link %1 is flapping: down %2 times in %3",
+                                     {QString::number(link.number), qint64(lost), within}));
     }
-    return findings.all;
+    return problems.all;
 }
 } // namespace Core

@@ -4,15 +4,15 @@
 
 #include "core/model/facts/corosync.h"
 #include "core/model/facts/linkstats.h"
-#include "core/model/health/finding.h"
+#include "core/model/health/problem.h"
 
 // Problems that corosync's tools do not flag. Pure.
 namespace Core
 {
 // Reports which nodes do not get the QDevice vote, and why.
-QList<Finding> quorumFindings(const CorosyncQuorum &quorum, const EvidenceRef &evidence);
+Problems missingVoteProblems(const CorosyncQuorum &quorum, const EvidenceRef &evidence);
 // Reports a link that is down while the cluster continues on the others.
-QList<Finding> linkFindings(const CorosyncLinks &links, const EvidenceRef &evidence);
+Problems downLinkProblems(const CorosyncLinks &links, const EvidenceRef &evidence);
 // Reports a link that is up but flapping.
-QList<Finding> lostLinkFindings(const CorosyncLinkStats &stats, const EvidenceRef &evidence);
+Problems lostLinkProblems(const CorosyncLinkStats &stats, const EvidenceRef &evidence);
 } // namespace Core

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/model/facts/clustersnapshot.h"
-#include "core/model/health/finding.h"
+#include "core/model/health/problem.h"
 
 namespace Core
 {
@@ -11,5 +11,5 @@ namespace Core
 inline constexpr QStringView shellReaderId = u"shell-reader";
 
 // A warning for each reachable node without Perl. A quorum server has too few probes to be slowed.
-QList<Finding> readerFindings(const ClusterSnapshot &snapshot);
+Problems readerProblems(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/health/drbdpolicy.h"
+#include "core/model/health/problem.h"
 
 namespace Core
 {
@@ -10,5 +11,5 @@ namespace Core
 // brain of two Primaries resolved by discarding), C23 (boot waits forever), C24 (one resource holds
 // guests of both nodes) and "drbd.differs" (the nodes' configurations differ). Covers reachable
 // machines; no duplicates, worst first.
-QList<Finding> drbdFindings(const ClusterSnapshot &snapshot);
+Problems drbdConfigProblems(const ClusterSnapshot &snapshot);
 } // namespace Core

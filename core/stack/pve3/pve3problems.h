@@ -3,10 +3,10 @@
 #pragma once
 
 #include "core/model/facts/clustersnapshot.h"
-#include "core/model/health/finding.h"
+#include "core/model/health/problem.h"
 
 namespace Core
 {
 // The health checks that are specific to cman. Each result says how to fix the problem.
-QList<Finding> cmanFindings(const ClusterSnapshot &snapshot);
+Problems cmanProblems(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/model/health/drbdfindings.h"
+#include "core/model/health/drbdconfigproblems.h"
 
 #include "core/model/facts/firstof.h"
 #include "core/model/health/health.h"
+#include "core/model/health/problemtypes.h"
 #include "core/model/prediction/clusterkind.h"
 
 #include <QSet>
@@ -25,39 +26,53 @@ QString valueOf(const DrbdResourceConfig &resource, const char *key)
     return setting ? setting->value : QString();
 }
 
-Finding finding(const char *id, Severity severity, const char *text,
-                const QList<Argument> &arguments, const EvidenceRef &evidence)
+// The first argument is the resource.
+Problem drbdRuleProblem(const char *code, const char *text, const QList<Argument> &arguments,
+                        const EvidenceRef &evidence)
 {
-    Finding found = makeProbeFinding(id, severity, text, arguments, evidence);
-    found.source = found.id;
-    return found;
+    Problem problem = makeProblem(QString::fromLatin1(code), std::get<QString>(arguments.first()),
+                                  message(text, arguments), evidence);
+    if (problem.statusEntry)
+        problem.statusEntry->source = problem.code();
+    return problem;
+}
+
+// LINSTOR writes one file per node, overwrites any edit, and uses quorum instead of fencing.
+QList<DrbdResourceConfig> resourcesConfiguredByHand(const DrbdConfig &config)
+{
+    QList<DrbdResourceConfig> resources = config.resources;
+    resources.removeIf([](const DrbdResourceConfig &resource) {
+        return std::ranges::any_of(resource.settings, [](const DrbdSetting &setting) {
+            return setting.file.startsWith(u"/var/lib/linstor.d/");
+        });
+    });
+    return resources;
 }
 
 // `isManaged`: the cluster manager starts DRBD, so the node does not wait for its peer at boot.
-void checkDrbdResourceConfig(QList<Finding> &findings, const DrbdResourceConfig &resource,
+void checkDrbdResourceConfig(Problems &problems, const DrbdResourceConfig &resource,
                              const EvidenceRef &evidence, bool isManaged)
 {
-    const auto find = [&](const char *id, Severity severity, const char *text,
-                          const QList<Argument> &more = {}) {
-        findings << finding(id, severity, text, QList<Argument>{resource.name.text()} + more,
-                            evidence);
+    const auto find = [&](const char *id, const char *text, const QList<Argument> &more = {}) {
+        problems << drbdRuleProblem(id, text, QList<Argument>{resource.name.text()} + more,
+                                    evidence);
     };
     if (allowsDualPrimary(resource) && !fencesPeer(resource))
-        find("C20", Severity::Warning,
+        find("C20",
              QT_TRANSLATE_NOOP("Core",
                                "%1 allows dual-primary without DRBD fencing, so both nodes keep "
                                "writing if the replication link fails. Use fencing "
                                "resource-and-stonith with a tested fence-peer handler"));
     const QString protocol = valueOf(resource, "net/protocol");
     if (allowsDualPrimary(resource) && !protocol.isEmpty() && protocol != QStringLiteral("C"))
-        find("C21", Severity::Blocker,
+        find("C21",
              QT_TRANSLATE_NOOP("Core",
                                "%1 allows dual-primary with protocol %2. Only protocol C keeps "
                                "both copies identical"),
              {protocol});
     const QString policy = valueOf(resource, "net/after-sb-2pri");
     if (!policy.isEmpty() && policy != QStringLiteral("disconnect"))
-        find("C22", Severity::Warning,
+        find("C22",
              QT_TRANSLATE_NOOP("Core",
                                "%1 resolves a dual-primary split brain automatically "
                                "(after-sb-2pri %2). Writes are discarded without confirmation"),
@@ -65,7 +80,7 @@ void checkDrbdResourceConfig(QList<Finding> &findings, const DrbdResourceConfig 
     // Never advise a finite timeout: it could start one side alone on the older copy.
     const QString wait = valueOf(resource, "startup/wfc-timeout");
     if (!isManaged && (wait.isEmpty() || wait == QStringLiteral("0")))
-        find("C23", Severity::Warning,
+        find("C23",
              QT_TRANSLATE_NOOP(
                  "Core",
                  "A node that boots alone will wait indefinitely for its DRBD peer on resource %1. "
@@ -80,18 +95,18 @@ bool doBothNodesRunGuests(const ClusterSnapshot &snapshot)
     return hosts.size() > 1;
 }
 
-void checkMachineDrbdConfig(QList<Finding> &findings, const NodeFact<DrbdConfig> &node,
+void checkMachineDrbdConfig(Problems &problems, const NodeFact<DrbdConfig> &node,
                             const ClusterSnapshot &snapshot)
 {
-    const QList<DrbdResourceConfig> &resources = node.reported.resources;
+    const QList<DrbdResourceConfig> resources = resourcesConfiguredByHand(node.reported);
     const bool isManaged
         = !kindOf(snapshot).fixedDrbdRoleReason(node.machine.name, snapshot).isEmpty();
     for (const DrbdResourceConfig &resource : resources)
-        checkDrbdResourceConfig(findings, resource, node.evidence, isManaged);
+        checkDrbdResourceConfig(problems, resource, node.evidence, isManaged);
     if (resources.size() == 1 && allowsDualPrimary(resources.first())
         && doBothNodesRunGuests(snapshot))
-        findings << finding(
-            "C24", Severity::Warning,
+        problems << drbdRuleProblem(
+            "C24",
             QT_TRANSLATE_NOOP("Core",
                               "%1 is the only resource and guests run on both nodes, so any "
                               "split-brain recovery loses writes. Use one resource per node"),
@@ -107,49 +122,48 @@ QMap<QString, QString> settingValues(const DrbdResourceConfig &resource)
     return all;
 }
 
-void checkConfigDifferences(QList<Finding> &findings, const NodeFact<DrbdConfig> &a,
+void checkConfigDifferences(Problems &problems, const NodeFact<DrbdConfig> &a,
                             const NodeFact<DrbdConfig> &b)
 {
-    for (const DrbdResourceConfig &resource : a.reported.resources) {
+    for (const DrbdResourceConfig &resource : resourcesConfiguredByHand(a.reported)) {
         const DrbdResourceConfig *other = resourceNamed(b.reported, resource.name);
         if (other && resource.hosts == other->hosts
             && settingValues(resource) == settingValues(*other))
             continue;
-        findings << finding("drbd.differs", Severity::Warning,
-                            QT_TRANSLATE_NOOP("Core", "%1 is configured differently on %2 and %3"),
-                            {resource.name.text(), a.machine.name.text(), b.machine.name.text()},
-                            a.evidence);
-        findings.last().evidence << b.evidence;
+        problems << drbdRuleProblem(
+            "drbd.differs", QT_TRANSLATE_NOOP("Core", "%1 is configured differently on %2 and %3"),
+            {resource.name.text(), a.machine.name.text(), b.machine.name.text()}, a.evidence);
+        problems.last().evidence << b.evidence;
     }
 }
 
 // Merges identical results from both nodes into one, with the evidence of each.
-QList<Finding> mergedFindings(const QList<Finding> &findings)
+Problems mergedProblems(const Problems &problems)
 {
-    QList<Finding> result;
-    for (const Finding &finding : findings) {
-        Finding *same = firstOf(result, [&finding](const Finding &known) {
-            return known.id == finding.id && known.text == finding.text;
+    Problems result;
+    for (const Problem &problem : problems) {
+        Problem *same = firstOf(result, [&problem](const Problem &known) {
+            return known.consequence == problem.consequence;
         });
         if (same)
-            same->evidence << finding.evidence;
+            same->evidence << problem.evidence;
         else
-            result << finding;
+            result << problem;
     }
     return result;
 }
 } // namespace
 
-QList<Finding> drbdFindings(const ClusterSnapshot &snapshot)
+Problems drbdConfigProblems(const ClusterSnapshot &snapshot)
 {
-    QList<Finding> findings;
+    Problems problems;
     const std::vector<NodeFact<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
     for (const NodeFact<DrbdConfig> &node : nodes)
-        checkMachineDrbdConfig(findings, node, snapshot);
+        checkMachineDrbdConfig(problems, node, snapshot);
     if (nodes.size() == 2 && peerOf(snapshot, nodes[0].machine.name) == nodes[1].machine.name)
-        checkConfigDifferences(findings, nodes[0], nodes[1]);
-    findings = mergedFindings(findings);
-    std::ranges::stable_sort(findings, std::ranges::greater(), &Finding::severity);
-    return findings;
+        checkConfigDifferences(problems, nodes[0], nodes[1]);
+    problems = mergedProblems(problems);
+    std::ranges::stable_sort(problems, std::ranges::greater(), &Problem::state);
+    return problems;
 }
 } // namespace Core

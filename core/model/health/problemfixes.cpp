@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/problemfixes.h"
+
+#include "core/model/facts/firstof.h"
+#include "core/model/health/problemtypes.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+struct ManualFix {
+    QLatin1StringView idStart;
+    const char *steps;
+};
+
+constexpr std::array manualFixes{
+    ManualFix{"failover.designRisk:node-power"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Add a switched PDU as a second fence method. If the nodes have "
+                                "two power supplies on separate feeds, record both feeds instead")},
+    ManualFix{
+        "failover.designRisk:replication-link"_L1,
+        QT_TRANSLATE_NOOP("Core",
+                          "Set “fencing resource-and-stonith” and a fence-peer handler in the DRBD "
+                          "configuration of both nodes, then run “drbdadm adjust all”")},
+    ManualFix{"failover.designRisk:cluster-link"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Set master_wins on the quorum disk, activate the configuration, "
+                                "then restart the cluster services")},
+    ManualFix{
+        "failover.designRisk:node-network"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core", "On each node, bond two network interfaces that lead to separate switches")},
+    ManualFix{"failover.blocked:replication-link"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Run all guests that share a DRBD resource on the same node, or "
+                                "make the replication link redundant")},
+    ManualFix{
+        "failover.noHaGuest"_L1,
+        QT_TRANSLATE_NOOP("Core", "Put the guests that must survive a node failure under HA")},
+    ManualFix{"corosync.link"_L1,
+              QT_TRANSLATE_NOOP(
+                  "Core",
+                  "Check the cable, the switch port and the interface of this link on both nodes")},
+    ManualFix{"corosync.flapping"_L1,
+              QT_TRANSLATE_NOOP(
+                  "Core",
+                  "Check the cable, the switch port and the interface of this link on both nodes")},
+    ManualFix{"corosync.thirdvote"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Run “systemctl status corosync-qdevice” on the node, and check "
+                                "its route to the quorum server")},
+    ManualFix{
+        "corosync.qnetd"_L1,
+        QT_TRANSLATE_NOOP("Core", "Run “systemctl status corosync-qnetd” on the quorum server")},
+    ManualFix{"fence.path"_L1,
+              QT_TRANSLATE_NOOP("Core", "Check the address, the login and the network of the BMC")},
+    ManualFix{
+        "pacemaker.fencedevice"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core", "Check the address and the login of the device, then clean up its failures")},
+    ManualFix{
+        "pacemaker.fencing"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Configure and test a fence device for each node, then set stonith-enabled to true")},
+    ManualFix{"pve.services"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Run “systemctl status pve-ha-lrm pve-ha-crm watchdog-mux” on the "
+                                "node, and start the stopped services")},
+    ManualFix{"drbd.tiebreaker"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Reconnect the third DRBD node, or add a diskless one that votes")},
+    ManualFix{
+        "drbd.differs"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core", "Copy the right file to the other node, then run “drbdadm adjust all” there")},
+    ManualFix{"replication.singleCopy"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Give the resource a disk on the other node. With LINSTOR, use "
+                                "“linstor resource toggle-disk”")},
+    ManualFix{"node.networkLost"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Check the cable and the switch port of the node. If users cannot "
+                                "reach its services, move them from the other node")},
+    ManualFix{"sbd.device"_L1,
+              QT_TRANSLATE_NOOP(
+                  "Core", "Restore the path to the disk, then check it with “sbd -d DEVICE dump”")},
+    ManualFix{"storage.systemFull"_L1,
+              QT_TRANSLATE_NOOP(
+                  "Core", "Free space on the node. “du -xh -d 2 /var” lists the largest folders")},
+    ManualFix{
+        "storage.readOnly"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Move the guests away, find the disk error with “dmesg”, then check the file system")},
+    ManualFix{"storage.nearlyFull"_L1,
+              QT_TRANSLATE_NOOP("Core", "Free space, or enlarge the storage")},
+    ManualFix{"storage.full"_L1, QT_TRANSLATE_NOOP("Core", "Free space, or enlarge the storage")},
+    ManualFix{
+        "storage.inactive"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Run “pvesm status” on the node, and check the server or the disk of this storage")},
+    ManualFix{"storage.thinPool"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Run “lvs -a” on the node. Enlarge a full pool with lvextend, then "
+                                "check the file systems of its guests")},
+    ManualFix{"storage.raid"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Find the failed disk in /proc/mdstat, replace it, then add the "
+                                "new one with “mdadm --add”")},
+};
+
+bool needsGuest(Remedy remedy)
+{
+    return remedy == Remedy::ResetService || remedy == Remedy::ClearConstraints;
+}
+} // namespace
+
+void addDefaultFixes(Problems &problems)
+{
+    for (Problem &problem : problems) {
+        const Remedy remedy = problemTypeOf(problem.code()).remedy;
+        if (problem.remedy == Remedy::None && (problem.guest > 0 || !needsGuest(remedy)))
+            problem.remedy = remedy;
+        if (!problem.nextStep.isEmpty())
+            continue;
+        const auto applies
+            = [id = problem.id()](const ManualFix &fix) { return id.startsWith(fix.idStart); };
+        if (const ManualFix *fix = firstOf(manualFixes, applies))
+            problem.nextStep = message(fix->steps);
+    }
+}
+
+Message stepsToMeet(RequirementKind requirement)
+{
+    switch (requirement) {
+    case RequirementKind::Quorum:
+        return Message::tr("Add a quorum server, or restore its vote");
+    case RequirementKind::Fencing:
+        return Message::tr("Repair the fencing, then test it from the other node");
+    case RequirementKind::HaManager:
+        return Message::tr("Start the HA services on the other node, or end its maintenance");
+    case RequirementKind::Placement:
+        return Message::tr("Remove the rule, or clear the error, that keeps it off the other node");
+    case RequirementKind::Storage:
+        return Message::tr(
+            "Put each of its disks on shared storage, or replicate it to the other node");
+    case RequirementKind::Network:
+        return Message::tr(
+            "Provide the missing bridge or device on the other node, or remove it from the guest");
+    case RequirementKind::Memory:
+        return Message::tr("Free or add memory on the other node");
+    }
+    return {};
+}
+} // namespace Core

@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/problemrows.h"
+
+#include "core/base/shortlist.h"
+#include "core/model/facts/firstof.h"
+
+#include <QHash>
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+struct SharedCause {
+    QLatin1StringView name;
+    const char *title;
+    QStringView idStarts = {}; // separated by spaces
+};
+
+constexpr std::array sharedCauses{
+    SharedCause{"fence-method"_L1, QT_TRANSLATE_NOOP("Core", "No second fence method"),
+                u"failover.designRisk:node-power configuration.warning:C05"},
+    SharedCause{"drbd-fencing"_L1, QT_TRANSLATE_NOOP("Core", "No DRBD fencing"),
+                u"C20 failover.designRisk:replication-link"},
+    SharedCause{
+        "fence-race"_L1, QT_TRANSLATE_NOOP("Core", "The nodes can fence each other"),
+        u"failover.designRisk:cluster-link configuration.warning:C07 configuration.warning:C11"},
+    SharedCause{"vote-timeout"_L1, QT_TRANSLATE_NOOP("Core", "quorum_dev_poll is too long"),
+                u"qdisk.poll configuration.warning:qdisk.poll"},
+    SharedCause{"tiebreaker"_L1, QT_TRANSLATE_NOOP("Core", "No DRBD tiebreaker"),
+                u"drbd.tiebreaker"},
+    SharedCause{"boot-wait"_L1, QT_TRANSLATE_NOOP("Core", "DRBD waits indefinitely at boot"),
+                u"C23"},
+    SharedCause{"client-network"_L1, QT_TRANSLATE_NOOP("Core", "No redundant client network"),
+                u"failover.designRisk:node-network"},
+    SharedCause{"host-settings"_L1, QT_TRANSLATE_NOOP("Core", "Risky host settings"),
+                u"health.host.handlerRace health.host.fenceHandler health.host.interface "
+                u"health.host.libvirtGuests health.host.unattendedUpgrades"},
+    SharedCause{"replication-link"_L1, QT_TRANSLATE_NOOP("Core", "Replication interrupted"),
+                u"replication.interrupted"},
+    SharedCause{"newer-writes"_L1, QT_TRANSLATE_NOOP("Core", "Newer writes at risk"),
+                u"data.newerWrites"},
+    SharedCause{"backup-job"_L1, QT_TRANSLATE_NOOP("Core", "No backup job"), u"backup.noJob"},
+    SharedCause{"smart"_L1, QT_TRANSLATE_NOOP("Core", "Disks not checked"), u"disk.unchecked"},
+};
+constexpr SharedCause noQuorumServer{"quorum-server"_L1,
+                                     QT_TRANSLATE_NOOP("Core", "No quorum server")};
+
+bool isVoteWarning(const Problem &problem)
+{
+    return problem.title == Message::tr("two nodes without a quorum server");
+}
+
+const SharedCause *sharedCauseOf(const Problem &problem, bool lacksQuorumServer)
+{
+    if (lacksQuorumServer
+        && (isVoteWarning(problem) || problem.unmet.contains(RequirementKind::Quorum)))
+        return &noQuorumServer;
+    return firstOf(sharedCauses, [id = problem.id()](const SharedCause &cause) {
+        return std::ranges::any_of(cause.idStarts.split(u' '),
+                                   [&id](QStringView start) { return id.startsWith(start); });
+    });
+}
+
+// Pacemaker reports one failure as a state, a failed action and a fail count.
+bool isAboutGuestFailure(const Problem &problem)
+{
+    using enum ProblemKind;
+    constexpr std::array kinds{GuestFailed, GuestDown, GuestRestarted, ResourceFailed};
+    return problem.guest > 0
+        && (std::ranges::count(kinds, problem.kind) > 0
+            || problem.specificCode.startsWith(u"pacemaker.fail"));
+}
+
+QString rowKeyOf(const Problem &problem, const SharedCause *cause)
+{
+    if (cause)
+        return "cause:"_L1 + cause->name;
+    return isAboutGuestFailure(problem) ? QString::number(problem.guest) : problem.id();
+}
+
+Message titleWithSubjects(const SharedCause &cause, const Problems &members)
+{
+    QStringList names;
+    for (const Problem &member : members) {
+        if (member.kind == ProblemKind::DesignRisk)
+            names << member.subject.section(u':', 1);
+        else if (member.specificCode != u"configuration.warning")
+            names << member.subject.section(u'/', 0, 0);
+    }
+    names.removeAll(QString());
+    names.removeDuplicates();
+    if (names.isEmpty())
+        return message(cause.title);
+    return Message::tr("%1 (%2)", {MessageList{message(cause.title)}, shortList(names)});
+}
+} // namespace
+
+Problem ProblemRow::lead() const
+{
+    Problem first = members.first();
+    first.title = title;
+    return first;
+}
+
+QList<ProblemRow> problemRowsOf(const Problems &problems)
+{
+    const bool lacksQuorumServer = std::ranges::any_of(problems, isVoteWarning);
+    QList<ProblemRow> rows;
+    QHash<std::pair<QString, bool>, qsizetype> rowByKey;
+    QHash<QString, qsizetype> rowByProblem;
+    for (const Problem &problem : problems) {
+        if (!problem.explainedBy.isEmpty() && !problem.acceptance)
+            continue;
+        const SharedCause *cause = sharedCauseOf(problem, lacksQuorumServer);
+        const std::pair key(rowKeyOf(problem, cause), problem.acceptance.has_value());
+        const qsizetype index = *rowByKey.insert(key, rowByKey.value(key, rows.size()));
+        if (index == rows.size())
+            rows << ProblemRow{problem.id(), problem.title, {}};
+        rowByProblem.insert(problem.id(), index);
+        ProblemRow &row = rows[index];
+        row.members << problem;
+        if (cause && row.members.size() > 1) {
+            row.id = key.first;
+            row.title = titleWithSubjects(*cause, row.members);
+        }
+    }
+    for (const Problem &problem : problems) {
+        const qsizetype index = rowByProblem.value(rootCauseOf(problem, problems).id(), -1);
+        if (index >= 0 && !rowByProblem.contains(problem.id()))
+            rows[index].effects << problem;
+    }
+    return rows;
+}
+} // namespace Core

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/unconfirmedproblems.h"
+
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/problemlinks.h"
+#include "core/model/health/problemtypes.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+bool lacksGoodReading(const QString &code, const QString &name, const Machine &node)
+{
+    if (code == u"disk.failing")
+        return std::ranges::none_of(node.smart.value.value_or(SmartStatus()).disks,
+                                    [&name](const SmartDisk &disk) {
+                                        return disk.state == SmartState::Passed
+                                            && (disk.serial == name || disk.name == name);
+                                    });
+    if (code == u"storage.raid")
+        return !node.nodeStorage.value
+            || !firstWith(node.nodeStorage.value->arrays, &RaidArray::name, name);
+    // While a pool is suspended, the others are not read.
+    const ZfsPools *pools = freshFact(node, node.zfsPools);
+    const bool isPoolFault
+        = code.startsWith(u"pool.") && code != u"pool.not-imported" && code != u"pool.unknown";
+    return isPoolFault && pools && !firstWith(*pools, &ZfsPool::name, name)
+        && !firstWith(*pools, &ZfsPool::health, u"SUSPENDED"_s);
+}
+
+std::optional<Problem> vanishedSubjectProblem(const QString &code, const QString &subject,
+                                              const ClusterSnapshot &snapshot)
+{
+    const QString name = subject.section(u'@', 0, -2);
+    const Machine &node = machineOf(snapshot, NodeName(subject.section(u'@', -1)));
+    if (!isMachineReachable(node) || !lacksGoodReading(code, name, node))
+        return std::nullopt;
+    return Problem{
+        .kind = problemTypeOf(code).kind,
+        .subject = subject,
+        .verdict = VerdictKind::Data,
+        .title = Message::tr("%1 no longer reported on %2", {name, node.name.text()}),
+        .consequence = Message::tr("it was faulty, and has not been read as healthy since"),
+        .nextStep = Message::tr("If you have replaced or removed it, accept this problem"),
+        .node = node.name,
+        .specificCode = code};
+}
+
+std::optional<Problem> barredResourceProblem(const QString &name, const Problems &problems)
+{
+    const Problem *count
+        = firstWith(problems, &Problem::id, QString(u"pacemaker.failcount:"_s + name));
+    if (!count)
+        return std::nullopt;
+    return Problem{.kind = ProblemKind::GuestRestarted,
+                   .subject = name,
+                   .title = count->title,
+                   .consequence = count->consequence,
+                   .evidence = count->evidence,
+                   .nextStep = Message::tr("Find the cause in its log, then clean up its failures"),
+                   .remedy = Remedy::ResetService,
+                   .guest = idFromGuestName(name),
+                   .unmet = {RequirementKind::Placement}};
+}
+} // namespace
+
+void keepUnconfirmedProblems(Problems &problems, const HealthContext &context,
+                             const ClusterSnapshot &snapshot)
+{
+    for (const QString &id : context.announced) {
+        const QString code = id.section(u':', 0, 0);
+        const QString subject = id.section(u':', 1);
+        const std::optional<Problem> kept = code == codeOfKind(ProblemKind::GuestRestarted)
+            ? barredResourceProblem(subject, problems)
+            : vanishedSubjectProblem(code, subject, snapshot);
+        if (!kept)
+            continue;
+        Problem *listed = firstOf(problems, [&id](const Problem &problem) {
+            return problem.hasId(id) || problemTopicOf(problem.id()) == problemTopicOf(id);
+        });
+        const Acceptance *decision = firstWith(context.acceptances, &Acceptance::problem, id);
+        if (listed && listed->formerSubject == subject) // a new id would be announced again
+            std::swap(listed->subject, listed->formerSubject);
+        else if (!listed && !(decision && isInForce(*decision, context.now)))
+            problems << *kept;
+    }
+}
+} // namespace Core
