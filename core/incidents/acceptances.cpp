@@ -73,6 +73,27 @@ QList<Acceptance> revocationsOfWorsenedProblems(const QList<Acceptance> &accepta
     return outgrown;
 }
 
+QString problemIdOfRisk(const QString &risk)
+{
+    return Problem{.kind = ProblemKind::DesignRisk}.code() + u':' + risk;
+}
+
+QStringList acceptedRisksOf(const QList<Acceptance> &acceptances, QStringList inProfile,
+                            const QDateTime &now)
+{
+    const QString prefix = problemIdOfRisk({});
+    QStringList risks = std::move(inProfile);
+    for (const Acceptance &decision : acceptances) {
+        if (!decision.problem.startsWith(prefix))
+            continue;
+        const QString risk = decision.problem.mid(prefix.size());
+        risks.removeAll(risk);
+        if (isInForce(decision, now))
+            risks << risk;
+    }
+    return risks;
+}
+
 QJsonObject acceptanceToJson(const Acceptance &acceptance)
 {
     return {{u"problem"_s, acceptance.problem},

@@ -31,6 +31,12 @@ Acceptance withTimeAfterStoredDecision(Acceptance decision, const QList<Acceptan
 QList<Acceptance> revocationsOfWorsenedProblems(const QList<Acceptance> &acceptances,
                                                 const Problems &problems, const QDateTime &now);
 
+QString problemIdOfRisk(const QString &risk);
+// The ids of the accepted design risks. Release 1.0 listed them in the profile; such an entry
+// counts until there is a decision about its risk.
+QStringList acceptedRisksOf(const QList<Acceptance> &acceptances, QStringList inProfile,
+                            const QDateTime &now);
+
 QJsonObject acceptanceToJson(const Acceptance &acceptance);
 std::optional<Acceptance> acceptanceFromJson(const QJsonObject &json);
 

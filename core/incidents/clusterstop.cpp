@@ -21,7 +21,7 @@ constexpr qint64 uptimeIsReadWithin = 10;
 bool isIndependentOfStop(const QString &problem)
 {
     static const QStringList families
-        = QStringLiteral("backup data disk drbd health job pool repair").split(u' ');
+        = QStringLiteral("backup data disk drbd health job pool repair storage").split(u' ');
     return families.contains(problem.section(u'.', 0, 0));
 }
 

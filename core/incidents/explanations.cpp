@@ -49,6 +49,24 @@ bool expectsOutage(const IncidentRecord &record, const IncidentCondition &guest,
     return moment.now < guestStartDeadline(record, fenced, kind);
 }
 
+bool isAboutResource(const IncidentRecord &record)
+{
+    return record.type == IncidentType::GuestFailure || record.type == IncidentType::Problem;
+}
+
+// HA may assign a guest that has failed to a node that is being shut down. No alert would name it.
+bool isSentToPlannedAbsence(const IncidentCondition &guest, const GuestOutage &outage,
+                            const ExplanationSources &sources)
+{
+    const Problems &problems = sources.moment.view.health.problems;
+    const Problem *problem = firstWith(problems, &Problem::id, guest.problem);
+    const Problem *cause = problem ? &rootCauseOf(*problem, problems) : nullptr;
+    return cause && isNodeProblem(cause->kind) && cause->node != outage.host
+        && !explanationByOpenIncident(sources, [](const IncidentRecord &incident) {
+               return !incident.planned && impliesNodeLoss(incident.type);
+           });
+}
+
 // The loss of a node explains the outages of its own guests, but not of guests on the other node.
 MaybeExplained explanationOfOutage(const IncidentCondition &guest,
                                    const ExplanationSources &sources)
@@ -58,15 +76,19 @@ MaybeExplained explanationOfOutage(const IncidentCondition &guest,
               return tracked.isOpen() && tracked.record().type != IncidentType::Maintenance
                   && tracked.hasGuestDown(guest.subject);
           });
-    if (covering && !expectsOutage(covering->record(), guest, sources.moment))
+    // Once the resource that it needs runs again, a dependent has to start by itself.
+    if (covering && isAboutResource(covering->record()) && !guest.isExplained)
+        return std::nullopt;
+    if (covering && !isAboutResource(covering->record())
+        && !expectsOutage(covering->record(), guest, sources.moment))
         return std::nullopt;
     if (covering)
         return ConditionExplanation{covering->record().id};
-    if (guest.isExplained)
-        return ConditionExplanation();
     const GuestOutage *outage = firstOf(sources.outages, [&guest](const GuestOutage &item) {
         return item.guest == guest.guest && !item.until.isValid();
     });
+    if (guest.isExplained)
+        return emptyExplanationIf(!outage || !isSentToPlannedAbsence(guest, *outage, sources));
     // A guest that was never seen running may have come from any node.
     return emptyExplanationIf(
         std::ranges::any_of(sources.conditions, [outage](const IncidentCondition &condition) {

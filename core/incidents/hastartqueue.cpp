@@ -60,7 +60,9 @@ void HaStartQueue::update(const ClusterView &view, const QList<IncidentCondition
             continue; // nothing will restart it
         Wait wait{.since = now, .deadline = now};
         if (m_nodeMissingAt.isValid() && !m_seenRunning.contains(condition.guest))
-            wait.deadline = firstStartDeadline(m_nodeMissingAt, kindOf(*view.snapshot));
+            wait.deadline = condition.isHaGuest
+                ? firstStartDeadline(m_nodeMissingAt, kindOf(*view.snapshot))
+                : nextStartDeadline(m_nodeMissingAt);
         m_waiting.insert(condition.guest, wait);
     }
 }

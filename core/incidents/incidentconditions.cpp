@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/fitproblems.h"
+#include "core/model/health/problemtypes.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/votes.h"
@@ -22,7 +23,6 @@ using namespace std::chrono_literals;
 using Conditions = QList<IncidentCondition>;
 
 constexpr auto warningConditionDelay = 60s;
-constexpr auto pollsAgreeWithin = 5s; // the facts of one change arrive at different moments
 constexpr auto voteReturnsWithin = 10s;
 constexpr auto voteReturnsAfterBootWithin = 60s;
 constexpr auto drbdReconnectsWithin = 15s;
@@ -31,10 +31,7 @@ constexpr auto guestRestartsWithin = 30s;
 constexpr auto guestDrainsWithin = 5min;
 constexpr auto guestMovesWithin = 60min;
 constexpr auto failoverSettlesWithin = 30s;
-constexpr auto leaseIsRestoredWithin = 30s; // on a node that has rebooted
 constexpr auto sshReconnectsWithin = 30s;
-constexpr auto firstReplicationStartsWithin = 5min;
-constexpr auto clusterNoticesWithin = 10min; // the problem normally changes its kind much earlier
 
 QList<CauseEvidence> causeEvidenceFrom(const Message &text, const QList<EvidenceRef> &outputs)
 {
@@ -192,10 +189,10 @@ IncidentCondition guestCondition(const Problem &problem, const GuestView &guest,
 
 IncidentCondition withReportedError(IncidentCondition failure, const ClusterView &view)
 {
-    for (const Finding &finding : view.health.findings) {
-        if (finding.guest != failure.guest || finding.id != u"pve.guestfailure")
+    for (const Problem &report : view.health.problems) {
+        if (report.guest != failure.guest || report.specificCode != u"pve.guestfailure")
             continue;
-        failure.cause.text = finding.text;
+        failure.cause.text = report.consequence;
         failure.cause.detail = CauseDetail::Stated;
     }
     return failure;
@@ -234,26 +231,8 @@ IncidentCondition unreachableCondition(const ClusterSnapshot &snapshot)
 
 std::chrono::seconds alertDelayOf(const Problem &problem)
 {
-    using enum ProblemKind;
-    switch (problem.kind) {
-    case NodeSilent:
-        return clusterNoticesWithin;
-    case GuestRestarted:
-    case ResourceFailed:
-    case IoSuspended:
-    case QuorumLost:
-    case NewerWrites:
-        return pollsAgreeWithin;
-    case JobUnfinished:
-        return leaseIsRestoredWithin;
-    case ResourceStopped:
-    case ClusterStopped:
-        return guestRestartsWithin;
-    default:
-        break;
-    }
-    if (problem.specificCode == "replica.first-run"_L1)
-        return firstReplicationStartsWithin;
+    if (const auto declared = problemTypeOf(problem.code()).delay)
+        return *declared;
     if (problem.state != VerdictState::Bad)
         return warningConditionDelay;
     return isFailoverProblem(problem.kind) ? failoverSettlesWithin : 0s;
@@ -278,6 +257,8 @@ IncidentCondition generalCondition(const Problem &problem)
         .removesOnlyMargin
         = problem.verdict == VerdictKind::Failover && problem.state != VerdictState::Unknown,
         .isUnknown = problem.state == VerdictState::Unknown};
+    if (problem.specificCode == "logs.fault"_L1) // it continues the incident from the logs
+        condition.since = problem.since.value_or(Since()).at;
     if (isFailure) {
         condition.type = IncidentType::GuestFailure;
         condition.title = {};
@@ -349,7 +330,9 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
     else if (problem.guest > 0 && problem.kind != ProblemKind::Check)
         condition.guests << problem.subject;
     for (const Problem &effect : problems) {
-        if (effect.explainedBy != condition.problem || effect.state == VerdictState::Unknown)
+        const bool isEffect = effect.explainedBy == condition.problem
+            || (!effect.needs.isEmpty() && &rootCauseOf(effect, problems) == &problem);
+        if (!isEffect || effect.state == VerdictState::Unknown)
             continue;
         if (effect.verdict == VerdictKind::Service || effect.verdict == VerdictKind::Data)
             condition.severity = std::max(condition.severity, effect.state);
@@ -357,6 +340,17 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
             && !condition.guests.contains(effect.subject))
             condition.guests << effect.subject;
     }
+}
+
+QList<int> stoppedDependentsOf(const Problem &cause, const Problems &problems)
+{
+    QList<int> guests;
+    for (const Problem &effect : problems) {
+        if (effect.kind == ProblemKind::GuestDown && effect.needs.contains(cause.subject)
+            && rootCauseOf(effect, problems).subject == cause.subject)
+            guests << effect.guest;
+    }
+    return guests;
 }
 
 // Causes open before their effects, so that they can explain them.
@@ -377,6 +371,7 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
         for (IncidentCondition condition : conditionsOfProblem(problem, view, context)) {
             condition.problem = problem.id();
             condition.nextStep = problem.nextStep;
+            condition.dependents = stoppedDependentsOf(problem, view.health.problems);
             condition.isAccepted = problem.acceptance.has_value();
             condition.isExplained = !problem.explainedBy.isEmpty()
                 && familyOf(condition.type) != IncidentFamily::Membership;

@@ -52,6 +52,7 @@ struct IncidentCondition {
     bool isUnknown = false; // a fact is missing
     bool leavesGuestsDown = false; // a node left cleanly, but its guests are down
     Departure departure = Departure::Unknown; // of a lost node
+    QList<int> dependents = {}; // the resources that are stopped because they need its subject
     bool isNodeDown = false; // the lost node is unreachable, not only out of the cluster
 };
 

@@ -95,6 +95,26 @@ bool isSameIncident(const IncidentRecord &a, const IncidentRecord &b)
         return true;
     return endsAfterStartOf(a, b) && endsAfterStartOf(b, a);
 }
+
+// An incident can stay open for days after a guest has recovered. Quick repeats are not announced.
+bool isRenewedOutage(const IncidentOutage &outage, const IncidentRecord &before,
+                     const IncidentRecord &after)
+{
+    constexpr qint64 repeatsWithin = 300; // seconds
+    QDateTime recovered;
+    for (const IncidentOutage &earlier : after.outages) {
+        if (earlier.guest == outage.guest && earlier.until.isValid())
+            recovered = std::max(recovered, earlier.until);
+    }
+    const auto isAnnounced = [&](const IncidentOutage &known) {
+        return known.guest == outage.guest && known.from >= recovered;
+    };
+    const bool isRepeat = after.type == IncidentType::GuestFailure
+        && recovered.secsTo(outage.from) <= repeatsWithin;
+    return !outage.until.isValid() && recovered.isValid() && outage.from >= recovered && !isRepeat
+        && after.type != IncidentType::FenceLoop
+        && std::ranges::none_of(before.outages, isAnnounced);
+}
 } // namespace
 
 IncidentFamily familyOf(IncidentType type)
@@ -181,18 +201,20 @@ bool isWorse(const IncidentRecord &before, const IncidentRecord &after)
     // Only its repair stops guests during a split brain.
     const bool hitsAnotherGuest
         = after.type != IncidentType::SplitBrain
-        && std::ranges::any_of(after.outages, [&before](const IncidentOutage &outage) {
-               const bool isSubject
-                   = before.type == IncidentType::GuestFailure && outage.guest == before.subject;
-               return !isSubject
-                   && !firstWith(before.outages, &IncidentOutage::guest, outage.guest);
+        && std::ranges::any_of(after.outages, [&](const IncidentOutage &outage) {
+               // The dependents of a failed resource stop one after the other.
+               return isRenewedOutage(outage, before, after)
+                   || (before.type != IncidentType::GuestFailure
+                       && !firstWith(before.outages, &IncidentOutage::guest, outage.guest));
            });
     static const QString diskLost = Problem{.kind = ProblemKind::DiskLost}.code();
-    const bool losesAnotherDisk = !before.problems.isEmpty()
+    static const QString newerWrites = Problem{.kind = ProblemKind::NewerWrites}.code();
+    const bool endangersMoreData = !before.problems.isEmpty()
         && std::ranges::any_of(after.problems, [&before](const QString &id) {
-               return id.startsWith(diskLost) && !before.problems.contains(id);
+               return (id.startsWith(diskLost) || id.startsWith(newerWrites))
+                   && !before.problems.contains(id);
            });
     return isEscalation(before.type, after.type) || after.severity > before.severity
-        || hitsAnotherGuest || losesAnotherDisk || (before.planned && !after.planned);
+        || hitsAnotherGuest || endangersMoreData || (before.planned && !after.planned);
 }
 } // namespace Core

@@ -95,7 +95,12 @@ void completeDataLoss(IncidentRecord &record, const IncidentRecord &other)
     const bool isBetter = other.dataLossIsAudited == record.dataLossIsAudited
         ? other.dataLoss > record.dataLoss
         : other.dataLossIsAudited;
-    if (!isBetter)
+    // "None" may date from before the data was put at risk.
+    const bool isStillAtRisk = record.dataLoss == DataLoss::Unknown
+        && (!record.dataLossDetail.isEmpty()
+            || (record.origin == IncidentOrigin::Observed && record.id == other.id));
+    if (!isBetter
+        || (isStillAtRisk && other.dataLoss == DataLoss::None && !other.dataLossIsAudited))
         return;
     record.dataLoss = other.dataLoss;
     record.dataLossDetail = other.dataLossDetail;

@@ -21,6 +21,7 @@ using namespace std::chrono_literals;
 
 constexpr auto recoveryIsStableAfter = 10s;
 constexpr auto slowestProbeAnswersWithin = 60s;
+constexpr auto guestIsEnabledAgainWithin = 60s;
 constexpr auto longestToken = 90s; // a dead node can stay listed as a member this long
 
 bool hasReplicationRecovered(const ClusterView &view)
@@ -161,6 +162,12 @@ std::optional<std::chrono::seconds> recoveryDelay(const IncidentRecord &record,
 {
     if (!hasRecovered(record, view))
         return std::nullopt;
+    // To clear the error of an HA guest, an administrator disables it, then enables it again.
+    const GuestView *guest
+        = record.type == IncidentType::GuestFailure ? guestWithName(view, record.subject) : nullptr;
+    if (guest && guest->state == GuestState::Stopped && recovery == Recovery::Witnessed
+        && !record.planned)
+        return guestIsEnabledAgainWithin;
     switch (familyOf(record.type)) {
     case IncidentFamily::Maintenance:
         return recoveryIsStableAfter; // the probe that shows the mode may not have answered yet

@@ -56,7 +56,7 @@ private:
     struct Presence {
         QSet<QString> open;
         QSet<QString> accepted;
-        QSet<int> explainedGuests; // down or unknown, without an incident of their own
+        QSet<int> explainedGuests; // down or unknown because of another problem
     };
 
     struct TimedPredictions {

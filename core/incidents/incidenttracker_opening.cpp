@@ -63,6 +63,17 @@ bool awaitsJobReport(const Machine &machine)
         && machine.providers.contains(u"jobs"_s) && !machine.jobs.value && !machine.jobs.error;
 }
 
+std::optional<ConditionExplanation> explain(std::vector<TrackedIncident> &incidents,
+                                            const IncidentCondition &condition,
+                                            const ExplanationSources &sources)
+{
+    for (TrackedIncident &incident : incidents) {
+        if (incident.takeAftermath(condition, sources.moment))
+            return ConditionExplanation{incident.record().id};
+    }
+    return explanationOf(condition, sources);
+}
+
 QString problemCodeOf(const QString &id)
 {
     return id.section(u':', 0, 0);
@@ -158,7 +169,8 @@ TrackedIncident &IncidentTracker::openOrJoin(const IncidentCondition &condition,
             && record.type == condition.type && record.severity == condition.severity
             && problemCodeOf(record.problems.value(0)) == problemCodeOf(condition.problem);
     });
-    if (sibling && isTrackedByProblem(condition.type, condition.subject)) {
+    if (sibling && !condition.since.isValid()
+        && isTrackedByProblem(condition.type, condition.subject)) {
         sibling->join(condition, moment);
         return *sibling;
     }
@@ -275,7 +287,8 @@ IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
                 << (incident ? incident->record().id : QString());
             continue;
         }
-        if (const auto explanation = incident ? std::nullopt : explanationOf(condition, sources)) {
+        if (const auto explanation
+            = incident ? std::nullopt : explain(m_incidents, condition, sources)) {
             m_incidentByProblem.insert(condition.problem, explanation->incident);
             if (condition.problem.startsWith("guest."_L1))
                 presence.explainedGuests << condition.guest;
@@ -290,6 +303,8 @@ IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
         m_isSteady = m_isSteady && incident && hasLasted;
         if (!incident)
             continue;
+        if (condition.isExplained && condition.type == IncidentType::GuestFailure)
+            presence.explainedGuests << condition.guest;
         presence.open << incident->record().id;
         m_incidentByProblem.insert(condition.problem, incident->record().id);
         if (hasLasted)

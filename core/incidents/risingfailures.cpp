@@ -59,6 +59,8 @@ Problems RisingFailures::problems(const QDateTime &now) const
             .remedy = Remedy::ResetService,
             .node = last.node,
             .guest = idFromGuestName(last.name)};
+        if (last.count >= infiniteFailCount)
+            problems.last().unmet = {RequirementKind::Placement};
     }
     return problems;
 }

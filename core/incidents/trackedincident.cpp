@@ -136,6 +136,7 @@ void TrackedIncident::observe(const IncidentCondition &condition, const TrackedM
     m_observedAt = moment.now;
     m_record.origin = IncidentOrigin::Observed;
     m_guest = condition.guest;
+    m_dependents.unite({condition.dependents.cbegin(), condition.dependents.cend()});
     noteAffectedNodes(condition, snapshot);
     markUnplannedIfOverdue(condition, moment);
     const bool isSameType = condition.type == m_record.type && !m_record.planned;
@@ -252,6 +253,8 @@ void TrackedIncident::noteDataAtRisk(const IncidentCondition &condition)
     if (condition.dataAtRisk.isEmpty())
         return;
     m_dataAtRisk = condition.dataAtRisk;
+    if (m_record.dataLoss == DataLoss::None)
+        m_record.dataLoss = DataLoss::Unknown;
     const bool becomesCertain
         = condition.losesData && !std::exchange(m_wasWrittenOnBothSides, true);
     if (becomesCertain || m_record.dataLossDetail.isEmpty())
@@ -302,6 +305,8 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
         return;
     }
     m_state = State::WaitingForGuests;
+    if (m_aftermathSeenAt == moment.now)
+        return;
     const bool haIsStartingGuests = std::ranges::any_of(m_down, [&moment](const QString &name) {
         const GuestView *guest = guestWithName(moment.view, name);
         return guest && guest->highlyAvailable;

@@ -59,6 +59,10 @@ public:
     void endAsAccepted(const TrackedMoment &moment);
     // Adds another problem.
     void join(const IncidentCondition &condition, const TrackedMoment &moment);
+    // ZFS replication catches up some minutes after a node or a link is back. Until then, its
+    // problems
+    // keep this incident open instead of opening another. Returns whether this is one of them.
+    bool takeAftermath(const IncidentCondition &condition, const TrackedMoment &moment);
     void interrupt(); // marks that the incident is no longer observed
     void noteMonitoringStopped(const QDateTime &now);
 
@@ -84,6 +88,7 @@ private:
     bool concerns(const Event &event) const;
     bool isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const;
     void addOutage(const GuestOutage &outage, const TrackedMoment &moment);
+    void noteLosslessFailover(const TrackedMoment &moment);
     void closeOutages(const TrackedMoment &moment);
     void finish(const QDateTime &until, const TrackedMoment &moment);
     void append(const TimelineEntry &entry);
@@ -103,6 +108,9 @@ private:
     bool m_wasWrittenOnBothSides = false;
     QDateTime m_observedAt; // when a condition was last present
     int m_guest = 0;
+    QSet<int> m_dependents;
+    QSet<QString> m_aftermath; // problem topics
+    QDateTime m_aftermathSeenAt;
     qint64 m_plannedBy = 0; // the id of an action
     QSet<QString> m_affectedNodes;
     QList<Prediction> m_predictions;

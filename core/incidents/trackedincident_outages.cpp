@@ -34,6 +34,8 @@ bool isStartingResource(int id, const ClusterView &view)
 
 bool TrackedIncident::isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const
 {
+    if (m_dependents.contains(outage.guest) && !outage.until.isValid())
+        return true;
     if (m_record.type == IncidentType::GuestFailure)
         return outage.guest == m_guest
             && (!outage.until.isValid() || outage.until >= m_record.from);
@@ -105,7 +107,7 @@ void TrackedIncident::closeOutages(const TrackedMoment &moment)
         const GuestView *guest = guestWithName(moment.view, name);
         if (guest) // its name may have been unknown while its node was down
             noteGuestName(m_record, guest->id, guest->name);
-        const bool runs = guest && !guest->hosts.isEmpty() && guest->state != GuestState::IoError;
+        const bool runs = guest && isInService(*guest) && guest->state != GuestState::IoError;
         const bool isDeleted = !guest && ha && ha->managerResponds;
         const bool isDisabled = guest && guest->highlyAvailable && !shouldRun(*guest)
             && !m_repair.affectsGuest(guest->id);
@@ -139,6 +141,24 @@ void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const Tra
             addOutage(outage, moment);
     }
     closeOutages(moment);
+    noteLosslessFailover(moment);
+}
+
+// With DRBD, this is known as soon as the guests run again, although their node may stay away.
+void TrackedIncident::noteLosslessFailover(const TrackedMoment &moment)
+{
+    if (!isOpen() || m_state != State::Observed || m_record.dataLoss == DataLoss::Some
+        || m_predictions.isEmpty() || familyOf(m_record.type) != IncidentFamily::Membership
+        || moment.view.replication.isEmpty())
+        return;
+    const auto isRecovered = [&moment](const IncidentOutage &outage) {
+        const GuestView *guest = guestWithName(moment.view, outage.guest);
+        return outage.until.isValid() || (guest && !guest->highlyAvailable);
+    };
+    const bool isProven = m_restartsWithCurrentData && m_record.dataLossDetail.isEmpty()
+        && m_record.outages.size() > m_down.size()
+        && std::ranges::all_of(m_record.outages, isRecovered);
+    m_record.dataLoss = isProven ? DataLoss::None : DataLoss::Unknown;
 }
 
 void TrackedIncident::adoptOutage(GuestOutage outage, const TrackedMoment &moment)

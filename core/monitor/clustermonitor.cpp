@@ -9,6 +9,7 @@
 #include "core/incidents/incidentstore.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/incidenttracker.h"
+#include "core/incidents/loggedproblems.h"
 #include "core/model/facts/firstof.h"
 #include "core/monitor/pastnotes.h"
 #include "core/monitor/pastrecorder.h"
@@ -85,21 +86,36 @@ void ClusterMonitor::setSetupProblems(const Problems &problems)
     emit changed({});
 }
 
+void ClusterMonitor::setForeignIncidents(const QList<IncidentRecord> &records)
+{
+    m_foreignIncidents = std::make_unique<QList<IncidentRecord>>(records);
+    m_hasStoredIncidents = true;
+    refreshAges();
+}
+
 void ClusterMonitor::assess()
 {
     const QDateTime now = m_now();
     m_assessedAt = now;
     m_acceptances = m_incidents->acceptances();
-    const Problems untested = m_hasStoredIncidents
-        ? untestedFailoverProblems(m_incidents->records(), m_view, now)
-        : Problems();
+    const QList<IncidentRecord> &records
+        = m_foreignIncidents ? *m_foreignIncidents : m_incidents->records();
+    const Problems untested
+        = m_hasStoredIncidents ? untestedFailoverProblems(records, m_view, now) : Problems();
+    QStringList announced;
+    for (const IncidentRecord &record : records) {
+        if (!record.until.isValid() && record.origin != IncidentOrigin::Logs)
+            announced << record.problems;
+    }
     m_view.health
         = m_assessment.health(*m_view.snapshot,
                               {.age = m_age,
                                .now = now,
                                .remembered = m_fenceLoop.problems(now) + m_failures.problems(now)
-                                   + m_configuration.problems() + m_setupProblems + untested,
-                               .acceptances = m_acceptances});
+                                   + m_configuration.problems() + m_setupProblems + untested
+                                   + loggedFaultProblems(records, now),
+                               .acceptances = m_acceptances,
+                               .announced = announced});
     m_laterFaults.detachFromEarlierCause(m_view.health.problems, now);
     const QHash<QString, Since> earlier = std::exchange(m_problemAges, {});
     const Since fresh{now, m_opened.secsTo(now) <= firstPollsEndWithin};

@@ -70,6 +70,8 @@ public:
     void setRecordedIncidents(const QList<IncidentRecord> &recorded); // called as playback advances
     void refreshAges(); // re-evaluates the problems and verdicts, which depend on the time
     void setSetupProblems(const Problems &problems); // takes the results of the latest setup check
+    // For a command that polls once, and so does not open the incident file.
+    void setForeignIncidents(const QList<IncidentRecord> &records);
     void followAuditLog(Journal &journal, const QString &cluster); // records the users' actions
 
     // Loads the stored events from an open history, then writes every change to it. Pass null to
@@ -107,6 +109,7 @@ private:
     Problems m_setupProblems;
     const std::unique_ptr<IncidentStore> m_incidents;
     std::unique_ptr<IncidentStore> m_hiddenIncidents; // the tracker's store after restart()
+    std::unique_ptr<QList<IncidentRecord>> m_foreignIncidents;
     std::unique_ptr<IncidentTracker> m_tracker;
     QTimer m_incidentTimer;
     std::unique_ptr<PastRecorder> m_recorder;

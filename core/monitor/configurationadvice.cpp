@@ -9,6 +9,32 @@ using namespace Qt::StringLiterals;
 
 namespace Core
 {
+namespace
+{
+// A lint result names its node, device or key first.
+QString subjectOfLintResult(const Finding &result)
+{
+    if (!result.about.isEmpty() || result.text.args.isEmpty())
+        return result.about.text();
+    const QString *name = std::get_if<QString>(&result.text.args.first());
+    return name ? *name : QString();
+}
+
+Problem lintAdvice(const Finding &result, EvidenceRef file)
+{
+    file.firstLine = file.lastLine = result.span ? result.span->line : 0;
+    return {.subject = subjectOfLintResult(result),
+            .state = VerdictState::Ok,
+            .title = result.text,
+            .consequence = result.reason,
+            .evidence = {file},
+            .nextStep = result.fix ? result.fix->title : Message(),
+            .node = result.about,
+            .guest = result.guest,
+            .specificCode = result.id};
+}
+} // namespace
+
 void ConfigurationAdvice::update(const ClusterSnapshot &snapshot,
                                  const std::function<QByteArray(const EvidenceRef &)> &output)
 {
@@ -29,20 +55,17 @@ void ConfigurationAdvice::update(const ClusterSnapshot &snapshot,
     m_context = context;
 
     const bool isXml = text.trimmed().startsWith('<');
-    QList<Finding> results = (isXml ? lint(text, context) : lintCorosync(text, context)).findings;
-    results.removeIf([](const Finding &result) { return result.severity == Severity::Note; });
-    for (Finding &result : results) {
-        EvidenceRef lines = file;
-        lines.firstLine = lines.lastLine = result.span ? result.span->line : 0;
-        result.evidence = {lines};
+    const QList<Finding> results
+        = (isXml ? lint(text, context) : lintCorosync(text, context)).findings;
+    m_problems.clear();
+    for (const Finding &result : results) {
+        if (result.severity != Severity::Note)
+            m_problems << lintAdvice(result, file);
     }
-    m_problems = adviceFrom(results);
-    for (qsizetype i = 0; i < m_problems.size(); ++i) {
-        Problem &problem = m_problems[i];
+    numberRepeatedIds(m_problems);
+    for (Problem &problem : m_problems) {
         problem.subject = problem.id().replace(u':', u'/');
         problem.specificCode = u"configuration.warning"_s;
-        if (const std::optional<Fix> &fix = results.at(i).fix)
-            problem.nextStep = fix->title;
     }
 }
 } // namespace Core

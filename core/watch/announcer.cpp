@@ -97,6 +97,23 @@ QList<Alert> Announcer::update(const QList<IncidentRecord> &records, const QDate
     return alerts;
 }
 
+void Announcer::leaveToProblems(const QList<IncidentRecord> &records, const Problems &problems,
+                                const QDateTime &now)
+{
+    for (const IncidentRecord &record : records) {
+        const auto isStillListed = [&record](const Problem &problem) {
+            return !problem.isAdvice() && problem.subject == record.subject;
+        };
+        if (record.origin != IncidentOrigin::Logs || record.type != IncidentType::GuestFailure
+            || !record.outages.isEmpty() || !firstEvent(record, now)
+            || std::ranges::none_of(problems, isStillListed))
+            continue;
+        if (const QList<Announcement> known = m_outbox.announcements(m_cluster);
+            !firstWith(known, &Announcement::storeId, record.id))
+            m_outbox.announce({m_cluster, record.id, record}, std::nullopt);
+    }
+}
+
 // A critical problem always gets its own alert.
 bool Announcer::wasPresentAtStart(const IncidentRecord &record) const
 {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/problem.h"
 #include "core/watch/outbox.h"
 
 namespace Watch
@@ -24,6 +25,11 @@ public:
     // none.
     QList<Alert> update(const QList<Core::IncidentRecord> &records, const QDateTime &now,
                         ConsoleAction action = ConsoleAction::None);
+    // Marks the logged failures whose subject is still in trouble as announced, so that update()
+    // does
+    // not call them resolved. The problem opens its own incident.
+    void leaveToProblems(const QList<Core::IncidentRecord> &records, const Core::Problems &problems,
+                         const QDateTime &now);
     // Ends the announced incidents that the store has lost. Call only if the cluster is proven
     // healthy.
     QList<Alert> endLostIncidents(const QList<Core::IncidentRecord> &records, const QDateTime &now);

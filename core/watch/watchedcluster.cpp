@@ -121,6 +121,7 @@ void WatchedCluster::announce()
     const ConsoleAction action = consoleAction();
     const QList<IncidentRecord> records = m_session.monitor().incidents().records();
     const QDateTime now = QDateTime::currentDateTimeUtc();
+    m_announcer.leaveToProblems(records, m_session.monitor().view().health.problems, now);
     reportAlerts(m_announcer.update(records, now, action));
     const auto isHeld = [&now](const IncidentRecord &incident) {
         return Announcer::isWaitingForPolls(incident, now);

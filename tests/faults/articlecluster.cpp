@@ -112,14 +112,12 @@ void ArticleCluster::observe()
     }
 }
 
-std::set<int> ArticleCluster::runningGuests() const
+std::map<int, int> ArticleCluster::hostsOfGuests() const
 {
-    std::set<int> running;
-    for (const Lab::Guest &guest : world().guests) {
-        if (Lab::hostOf(guest) != 0)
-            running.insert(guest.vmid);
-    }
-    return running;
+    std::map<int, int> hosts;
+    for (const Lab::Guest &guest : world().guests)
+        hosts[guest.vmid] = Lab::hostOf(guest);
+    return hosts;
 }
 
 std::string ArticleCluster::stateDigest()

@@ -14,7 +14,7 @@ public:
     explicit ArticleCluster(quint64 seed);
 
     std::string stateDigest() override;
-    std::set<int> runningGuests() const override;
+    std::map<int, int> hostsOfGuests() const override;
     std::set<int> guestsThatRanTwice() const override { return m_ranTwice; }
     QStringList volumesWithLostWrites() const override;
     std::set<int> takeRolledBackGuests() override { return {}; } // DRBD is synchronous

@@ -48,6 +48,26 @@ QString FaultyCluster::play(const QString &events)
     return {};
 }
 
+std::set<int> FaultyCluster::runningGuests() const
+{
+    std::set<int> running;
+    for (const auto &[guest, host] : hostsOfGuests()) {
+        if (host != 0)
+            running.insert(guest);
+    }
+    return running;
+}
+
+QStringList FaultyCluster::unreachableGuests() const
+{
+    QStringList guests;
+    for (const auto &[guest, host] : hostsOfGuests()) {
+        if (host == 0 || !isReachable(world(), host))
+            guests << QString::number(guest);
+    }
+    return guests;
+}
+
 void FaultyCluster::pass(Lab::Time time)
 {
     for (const Lab::Time end = now() + time; now() < end;) {

@@ -10,6 +10,8 @@
 #include "tests/faults/labboard.h"
 #include "tests/faults/labprobes.h"
 
+#include <map>
+
 namespace Faults
 {
 struct VerbCase {
@@ -62,7 +64,9 @@ public:
     {
         return Lab::Time::max();
     } // of a step that waits
-    virtual std::set<int> runningGuests() const = 0;
+    std::set<int> runningGuests() const;
+    virtual std::map<int, int> hostsOfGuests() const = 0; // 0 for a stopped guest
+    QStringList unreachableGuests() const; // as a client sees them
     virtual std::set<int> guestsThatRanTwice() const = 0;
     virtual QStringList
     volumesWithLostWrites() const = 0; // an acknowledged write is on neither disk

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/life.h"
 
+#include "core/incidents/incidentstore.h"
 #include "core/model/health/jobs.h"
 #include "core/stack/jobplans.h"
 
@@ -23,6 +24,7 @@ constexpr int repairRounds = 40;
 Life::Life(FaultyCluster &cluster, quint32 seed) : m_random(seed), m_cluster(cluster)
 {
     m_cluster.watcherTick = [this] {
+        m_judge.measureOutages(m_cluster.unreachableGuests(), m_cluster.clock().now());
         const QList<Watch::Alert> alerts = m_watcher.tick();
         for (const Watch::Alert &alert : alerts) {
             tell(u"  alert: "_s + alert.title + u" | "_s + alert.message.simplified());
@@ -51,6 +53,11 @@ void Life::complain(const QString &line)
         if (!problem.isAdvice())
             problems << problem.id();
     }
+    for (const IncidentRecord &record : m_watcher.monitor().incidents().records()) {
+        if (!record.until.isValid())
+            tell(u"  open%1: %2"_s.arg(record.planned ? u", planned"_s : QString(),
+                                       logText(record.title)));
+    }
     tell(u"WRONG: %1 (problems: %2)"_s.arg(line, problems.join(u' ')));
 }
 
@@ -71,6 +78,10 @@ void Life::live(int events)
         else
             runRoutine(routines.at(m_random.bounded(int(routines.size()))), kind == 1);
         repair();
+        // A fault during an action can also make the action fail, which is a second cause.
+        for (const QString &complaint : m_judge.checkMessages(kind == 0)
+                 + m_judge.checkOutages(m_watcher.monitor().incidents().records()))
+            complain(complaint);
     }
     for (const int guest : m_cluster.guestsThatRanTwice())
         complain(u"guest %1 ran twice"_s.arg(guest));

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/lifejudge.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace Faults
@@ -60,10 +62,60 @@ bool LifeJudge::isAnnounced(const QString &trouble) const
         m_open, [&trouble](const Watch::Alert &alert) { return covers(alert, trouble); });
 }
 
+QStringList LifeJudge::checkMessages(bool hadOneCause)
+{
+    QStringList titles;
+    QSet<QString> incidents;
+    for (const Watch::Alert &alert : std::exchange(m_sent, {})) {
+        if (alert.title.contains(u"Backup")) // it must be repeated, whatever interrupted it
+            continue;
+        titles << alert.title.section(u' ', 1);
+        incidents << alert.incident;
+    }
+    if (!hadOneCause || (incidents.size() <= 1 && titles.size() <= 3))
+        return {};
+    return {u"one cause sent: "_s + titles.join(u" | ")};
+}
+
+void LifeJudge::measureOutages(QStringList down, const QDateTime &now)
+{
+    for (Core::IncidentOutage &outage : m_measured) {
+        if (!outage.until.isValid() && !down.removeOne(outage.guest))
+            outage.until = now;
+    }
+    for (const QString &guest : std::as_const(down))
+        m_measured << Core::IncidentOutage{guest, now};
+}
+
+QStringList LifeJudge::checkOutages(const QList<Core::IncidentRecord> &reported) const
+{
+    QStringList complaints;
+    for (const Core::IncidentRecord &incident : reported) {
+        for (const Core::IncidentOutage &outage : incident.outages) {
+            if (!outage.until.isValid() || outage.fromBasis != Core::TimeBasis::Measured
+                || outage.untilBasis != Core::TimeBasis::Measured)
+                continue;
+            const auto real
+                = std::ranges::find_if(m_measured, [&outage](const Core::IncidentOutage &measured) {
+                      return measured.guest == outage.guest && measured.from <= outage.until
+                          && measured.until >= outage.from;
+                  });
+            const qint64 lasted = real == m_measured.end() ? 0 : real->from.secsTo(real->until);
+            if (const qint64 said = outage.from.secsTo(outage.until); std::abs(said - lasted) > 5)
+                complaints << u"in “%1”, guest %2 was down for %3 s, not %4 s"_s
+                                  .arg(Core::logText(incident.title), outage.guest)
+                                  .arg(lasted)
+                                  .arg(said);
+        }
+    }
+    return complaints;
+}
+
 QStringList LifeJudge::check(const QStringList &troubles, Lab::Time now,
                              const QList<Watch::Alert> &alerts)
 {
     QStringList complaints;
+    m_sent << alerts;
     if (troubles.contains(u"backup")) // an action can interrupt one, which must then be repeated
         expectsSilence = false;
     for (const Watch::Alert &alert : alerts) {

@@ -20,6 +20,10 @@ public:
     // Returns the complaints.
     QStringList check(const QStringList &troubles, Lab::Time now,
                       const QList<Watch::Alert> &alerts);
+    // Judges the alerts since the last call.
+    QStringList checkMessages(bool hadOneCause);
+    void measureOutages(QStringList down, const QDateTime &now);
+    QStringList checkOutages(const QList<Core::IncidentRecord> &reported) const;
     QList<Watch::Alert> openAlerts() const { return m_open.values(); }
 
 private:
@@ -27,5 +31,7 @@ private:
 
     QMap<QString, Watch::Alert> m_open; // by incident
     QMap<QString, Lab::Time> m_unannouncedSince;
+    QList<Watch::Alert> m_sent;
+    QList<Core::IncidentOutage> m_measured;
 };
 } // namespace Faults

@@ -165,14 +165,12 @@ std::string OfficeCluster::stateDigest()
     return digest.str();
 }
 
-std::set<int> OfficeCluster::runningGuests() const
+std::map<int, int> OfficeCluster::hostsOfGuests() const
 {
-    std::set<int> running;
-    for (const auto &[id, guest] : state().shared.guests) {
-        if (state().hostOf(id) != 0)
-            running.insert(id);
-    }
-    return running;
+    std::map<int, int> hosts;
+    for (const auto &[id, guest] : state().shared.guests)
+        hosts[id] = state().hostOf(id);
+    return hosts;
 }
 
 QStringList OfficeCluster::volumesWithLostWrites() const
@@ -256,7 +254,10 @@ QStringList OfficeCluster::repairs() const
         else if (const QString command = repairOfGuest(guest, state()); !command.isEmpty())
             events << u"on node%1 "_s.arg(guest.node) + command.arg(id);
     }
-    if (events.isEmpty() && std::ranges::any_of(world().nodes, hasLastBackupFailed))
+    const auto isBackingUp
+        = [](const Office::NodeState &node) { return node.memory.backup.has_value(); };
+    if (events.isEmpty() && std::ranges::any_of(world().nodes, hasLastBackupFailed)
+        && std::ranges::none_of(state().nodes, isBackingUp))
         events << u"on node1 vzdump --all; on node2 vzdump --all; wait 150"_s;
     return events;
 }

@@ -21,7 +21,7 @@ public:
     std::string stateDigest() override;
     // A step must see each round of the HA manager.
     Lab::Time longestPollInterval() const override { return std::chrono::seconds(9); }
-    std::set<int> runningGuests() const override;
+    std::map<int, int> hostsOfGuests() const override;
     std::set<int> guestsThatRanTwice() const override { return state().ranTwice; }
     QStringList volumesWithLostWrites() const override;
     std::set<int> takeRolledBackGuests() override;

@@ -19,7 +19,6 @@ source "${0%/*}/clusters.sh"
 source "${0%/*}/packages.sh"
 # shellcheck source=plannedwork.sh
 source "${0%/*}/plannedwork.sh"
-[ "$cluster" != inherited ] || subject=web # each member of a group raises an alert of its own
 
 # The watcher does not share the audit log of the console.
 start_watcher()
@@ -66,6 +65,10 @@ clean_up() { on n2 crm_resource --wait && on n2 crm_resource --cleanup >/dev/nul
 
 episode_resource() { fault guest-failure crash_resource clean_up; }
 episode_link() { fault problem "unplug $node-cross" "plug $node-cross between"; }
+flap() { for _ in 1 2 3 4; do unplug "$node-cross" && link_is disconnected && plug "$node-cross" between && link_is connected; done; }
+link_is() { wait_for "$patience" like "LINK ID 1.*nodeid: +2:.$1" on n1 corosync-cfgtool -s; }
+# The warning lasts for an hour, so no life has this episode.
+episode_flapping() { flap && expect_alerts "opened problem"; }
 episode_quorum() { fault quorum-server-lost "power_off qs" "power_on qs"; }
 episode_power() { fault node-failure "power_off $node" "bring_back $node"; }
 # The BMCs are on this network, so a fence device really fails if its monitor runs meanwhile.

@@ -5,9 +5,9 @@
 #include "core/incidents/incidentactions.h"
 #include "core/incidents/incidentexchange.h"
 #include "core/incidents/incidentfile.h"
-#include "core/model/health/checkproblems.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/problemlinks.h"
+#include "core/model/health/problemtypes.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/stacks.h"
@@ -43,8 +43,9 @@ Problem problemWithId(const TrackedCluster &cluster, const QString &id)
 
 QStringList allProblemCodes()
 {
-    QStringList codes = kindCodes() + faultCheckCodes()
-        + QStringList{u"configuration.warning"_s, u"setup.failed"_s};
+    QStringList codes;
+    for (const ProblemType &type : problemTypes())
+        codes << QString::fromLatin1(type.code);
     for (size_t state = 1; state < enumWords<PoolState>.size(); ++state)
         codes << u"pool."_s + word(PoolState(state));
     for (size_t state = 1; state < enumWords<ReplicaState>.size(); ++state)
