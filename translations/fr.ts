@@ -17727,6 +17727,7 @@
     </message>
     <message>
         <source>Explained by %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Expliqué par %1</translation>
     </message>
     <message>
@@ -17743,6 +17744,7 @@
     </message>
     <message>
         <source>problem %1 is not accepted; a design risk that is accepted in the profile is reopened with the risk command</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>le problème %1 n’est pas accepté&#xa0;; un risque de conception accepté dans le profil se rouvre avec la commande risk</translation>
     </message>
     <message>
@@ -18084,6 +18086,7 @@
     </message>
     <message>
         <source>See the Failover page for the fix</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La page Bascule indique la correction</translation>
     </message>
     <message>
@@ -19387,6 +19390,7 @@
     </message>
     <message>
         <source>The status command shows the ID of each risk. Only the profile is changed.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La commande status affiche l’identifiant de chaque risque. Seul le profil est modifié.</translation>
     </message>
     <message>
@@ -21569,6 +21573,490 @@
     <message>
         <source>%2 exists only on %1, where the guest ran before. Keep that volume, and move the guest back</source>
         <translation>%2 n’existe que sur %1, où l’invité s’exécutait auparavant. Conservez ce volume et ramenez-y l’invité</translation>
+    </message>
+    <message>
+        <source>“%1” is unknown here</source>
+        <translation>«&#xa0;%1&#xa0;» est inconnu à cet endroit</translation>
+    </message>
+    <message>
+        <source>“%1” is unknown here; the nearest name is “%2”</source>
+        <translation>«&#xa0;%1&#xa0;» est inconnu à cet endroit&#xa0;; le nom le plus proche est «&#xa0;%2&#xa0;»</translation>
+    </message>
+    <message>
+        <source>corosync ignores it</source>
+        <translation>corosync l’ignore</translation>
+    </message>
+    <message>
+        <source>corosync reads the comment as part of the value of %1; move it to its own line</source>
+        <translation>corosync inclut le commentaire dans la valeur de %1&#xa0;; placez-le sur une ligne à part</translation>
+    </message>
+    <message>
+        <source>Includes: %1 (%2)</source>
+        <translation>Comprend&#xa0;: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Explains: %1 (%2)</source>
+        <translation>Explique&#xa0;: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>problem %1 is not accepted</source>
+        <translation>le problème %1 n’est pas accepté</translation>
+    </message>
+    <message>
+        <source>The status command shows the ID of each risk. The problems command can also record a reason.</source>
+        <translation>La commande status affiche l’ID de chaque risque. La commande problems permet aussi de noter un motif.</translation>
+    </message>
+    <message>
+        <source>Milestones</source>
+        <translation>Étapes clés</translation>
+    </message>
+    <message>
+        <source>The quorum server was unreachable too, so both nodes lost quorum, and their watchdogs reset them.</source>
+        <translation>Le serveur de quorum étant lui aussi injoignable, les deux nœuds ont perdu le quorum et leur watchdog les a réinitialisés.</translation>
+    </message>
+    <message>
+        <source>Both nodes lost quorum, and their watchdogs reset them.</source>
+        <translation>Les deux nœuds ont perdu le quorum et leur watchdog les a réinitialisés.</translation>
+    </message>
+    <message>
+        <source>BMC of %1 unreachable</source>
+        <translation>BMC de %1 injoignable</translation>
+    </message>
+    <message>
+        <source>smartctl is not installed</source>
+        <translation>smartctl n’est pas installé</translation>
+    </message>
+    <message>
+        <source>Install the package smartmontools</source>
+        <translation>Installez le paquet smartmontools</translation>
+    </message>
+    <message>
+        <source>smartctl reports no status for %1</source>
+        <translation>smartctl ne donne aucun état pour %1</translation>
+    </message>
+    <message>
+        <source>No DRBD quorum for %1</source>
+        <translation>Pas de quorum DRBD pour %1</translation>
+    </message>
+    <message>
+        <source>Restore the connection to the other node or to the tiebreaker</source>
+        <translation>Rétablissez la connexion avec l’autre nœud ou avec l’arbitre</translation>
+    </message>
+    <message>
+        <source>only %1 has a disk for it</source>
+        <translation>seul %1 a un disque pour cette ressource</translation>
+    </message>
+    <message>
+        <source>SSH and a cluster link are both down. These services stay on %1, and users probably cannot reach them: %2</source>
+        <translation>SSH et un lien du cluster sont coupés. Ces services restent sur %1 et sont probablement injoignables&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>SSH and a cluster link are both down</source>
+        <translation>SSH et un lien du cluster sont coupés</translation>
+    </message>
+    <message>
+        <source>under HA: %1; waiting for %2: %3</source>
+        <translation>sous HA&#xa0;: %1&#xa0;; en attente de %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>%1. Also down, without HA: %2</source>
+        <translation>%1. Également à l’arrêt, hors HA&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Add a switched PDU as a second fence method. If the nodes have two power supplies on separate feeds, record both feeds instead</source>
+        <translation>Ajoutez un PDU commutable comme seconde méthode de fencing. Si les nœuds ont deux alimentations sur des arrivées distinctes, déclarez plutôt ces arrivées</translation>
+    </message>
+    <message>
+        <source>Set “fencing resource-and-stonith” and a fence-peer handler in the DRBD configuration of both nodes, then run “drbdadm adjust all”</source>
+        <translation>Définissez «&#xa0;fencing resource-and-stonith&#xa0;» et un gestionnaire fence-peer dans la configuration DRBD des deux nœuds, puis lancez «&#xa0;drbdadm adjust all&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Set master_wins on the quorum disk, activate the configuration, then restart the cluster services</source>
+        <translation>Activez master_wins sur le disque de quorum, activez la configuration, puis redémarrez les services du cluster</translation>
+    </message>
+    <message>
+        <source>On each node, bond two network interfaces that lead to separate switches</source>
+        <translation>Sur chaque nœud, agrégez deux interfaces réseau reliées à des commutateurs distincts</translation>
+    </message>
+    <message>
+        <source>Run all guests that share a DRBD resource on the same node, or make the replication link redundant</source>
+        <translation>Regroupez sur un même nœud les VM d’une même ressource DRBD, ou doublez le lien de réplication</translation>
+    </message>
+    <message>
+        <source>Put the guests that must survive a node failure under HA</source>
+        <translation>Placez sous HA les VM qui doivent survivre à la panne d’un nœud</translation>
+    </message>
+    <message>
+        <source>Check the cable, the switch port and the interface of this link on both nodes</source>
+        <translation>Vérifiez le câble, le port du commutateur et l’interface de ce lien sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Run “systemctl status corosync-qdevice” on the node, and check its route to the quorum server</source>
+        <translation>Lancez «&#xa0;systemctl status corosync-qdevice&#xa0;» sur le nœud et vérifiez sa route vers le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Run “systemctl status corosync-qnetd” on the quorum server</source>
+        <translation>Lancez «&#xa0;systemctl status corosync-qnetd&#xa0;» sur le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Check the address, the login and the network of the BMC</source>
+        <translation>Vérifiez l’adresse, le compte et le réseau du BMC</translation>
+    </message>
+    <message>
+        <source>Check the address and the login of the device, then clean up its failures</source>
+        <translation>Vérifiez l’adresse et le compte du dispositif, puis effacez ses échecs</translation>
+    </message>
+    <message>
+        <source>Configure and test a fence device for each node, then set stonith-enabled to true</source>
+        <translation>Configurez et testez un dispositif de fencing par nœud, puis mettez stonith-enabled à true</translation>
+    </message>
+    <message>
+        <source>Run “systemctl status pve-ha-lrm pve-ha-crm watchdog-mux” on the node, and start the stopped services</source>
+        <translation>Lancez «&#xa0;systemctl status pve-ha-lrm pve-ha-crm watchdog-mux&#xa0;» sur le nœud et démarrez les services arrêtés</translation>
+    </message>
+    <message>
+        <source>Copy the right file to the other node, then run “drbdadm adjust all” there</source>
+        <translation>Copiez le bon fichier sur l’autre nœud, puis lancez-y «&#xa0;drbdadm adjust all&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Give the resource a disk on the other node. With LINSTOR, use “linstor resource toggle-disk”</source>
+        <translation>Donnez à la ressource un disque sur l’autre nœud. Avec LINSTOR, utilisez «&#xa0;linstor resource toggle-disk&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Check the cable and the switch port of the node. If users cannot reach its services, move them from the other node</source>
+        <translation>Vérifiez le câble et le port de commutateur du nœud. Si ses services sont injoignables, déplacez-les depuis l’autre nœud</translation>
+    </message>
+    <message>
+        <source>Restore the path to the disk, then check it with “sbd -d DEVICE dump”</source>
+        <translation>Rétablissez l’accès au disque, puis vérifiez-le avec «&#xa0;sbd -d DISQUE dump&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Free space on the node. “du -xh -d 2 /var” lists the largest folders</source>
+        <translation>Libérez de l’espace sur le nœud. «&#xa0;du -xh -d 2 /var&#xa0;» liste les plus gros dossiers</translation>
+    </message>
+    <message>
+        <source>Move the guests away, find the disk error with “dmesg”, then check the file system</source>
+        <translation>Déplacez les VM, cherchez l’erreur de disque avec «&#xa0;dmesg&#xa0;», puis vérifiez le système de fichiers</translation>
+    </message>
+    <message>
+        <source>Free space, or enlarge the storage</source>
+        <translation>Libérez de l’espace ou agrandissez le stockage</translation>
+    </message>
+    <message>
+        <source>Run “pvesm status” on the node, and check the server or the disk of this storage</source>
+        <translation>Lancez «&#xa0;pvesm status&#xa0;» sur le nœud et vérifiez le serveur ou le disque de ce stockage</translation>
+    </message>
+    <message>
+        <source>Run “lvs -a” on the node. Enlarge a full pool with lvextend, then check the file systems of its guests</source>
+        <translation>Lancez «&#xa0;lvs -a&#xa0;» sur le nœud. Agrandissez un pool plein avec lvextend, puis vérifiez les systèmes de fichiers de ses VM</translation>
+    </message>
+    <message>
+        <source>Find the failed disk in /proc/mdstat, replace it, then add the new one with “mdadm --add”</source>
+        <translation>Repérez le disque en panne dans /proc/mdstat, remplacez-le, puis ajoutez le nouveau avec «&#xa0;mdadm --add&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Add a quorum server, or restore its vote</source>
+        <translation>Ajoutez un serveur de quorum ou rétablissez sa voix</translation>
+    </message>
+    <message>
+        <source>Repair the fencing, then test it from the other node</source>
+        <translation>Réparez le fencing, puis testez-le depuis l’autre nœud</translation>
+    </message>
+    <message>
+        <source>Start the HA services on the other node, or end its maintenance</source>
+        <translation>Démarrez les services HA de l’autre nœud ou terminez sa maintenance</translation>
+    </message>
+    <message>
+        <source>Remove the rule, or clear the error, that keeps it off the other node</source>
+        <translation>Supprimez la règle ou effacez l’erreur qui lui interdit l’autre nœud</translation>
+    </message>
+    <message>
+        <source>Put each of its disks on shared storage, or replicate it to the other node</source>
+        <translation>Placez chacun de ses disques sur un stockage partagé ou répliquez-le vers l’autre nœud</translation>
+    </message>
+    <message>
+        <source>Provide the missing bridge or device on the other node, or remove it from the guest</source>
+        <translation>Ajoutez le pont ou le périphérique manquant à l’autre nœud, ou retirez-le de la VM</translation>
+    </message>
+    <message>
+        <source>Free or add memory on the other node</source>
+        <translation>Libérez ou ajoutez de la mémoire sur l’autre nœud</translation>
+    </message>
+    <message>
+        <source>No second fence method</source>
+        <translation>Pas de seconde méthode de fencing</translation>
+    </message>
+    <message>
+        <source>No DRBD fencing</source>
+        <translation>Pas de fencing DRBD</translation>
+    </message>
+    <message>
+        <source>The nodes can fence each other</source>
+        <translation>Les nœuds peuvent s’isoler mutuellement</translation>
+    </message>
+    <message>
+        <source>quorum_dev_poll is too long</source>
+        <translation>quorum_dev_poll est trop long</translation>
+    </message>
+    <message>
+        <source>DRBD waits indefinitely at boot</source>
+        <translation>DRBD attend indéfiniment au démarrage</translation>
+    </message>
+    <message>
+        <source>No redundant client network</source>
+        <translation>Réseau client sans redondance</translation>
+    </message>
+    <message>
+        <source>Risky host settings</source>
+        <translation>Réglages système risqués</translation>
+    </message>
+    <message>
+        <source>Newer writes at risk</source>
+        <translation>Écritures récentes menacées</translation>
+    </message>
+    <message>
+        <source>No backup job</source>
+        <translation>Aucune tâche de sauvegarde</translation>
+    </message>
+    <message>
+        <source>Disks not checked</source>
+        <translation>Disques non vérifiés</translation>
+    </message>
+    <message>
+        <source>No quorum server</source>
+        <translation>Pas de serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 has lost its network</source>
+        <translation>%1 a perdu son réseau</translation>
+    </message>
+    <message>
+        <source>%1 has only one copy</source>
+        <translation>%1 n’a qu’une copie</translation>
+    </message>
+    <message>
+        <source>System disk full: %1</source>
+        <translation>Disque système plein&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>System disk read-only: %1</source>
+        <translation>Disque système en lecture seule&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Storage nearly full: %1</source>
+        <translation>Stockage presque plein&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Storage full: %1</source>
+        <translation>Stockage plein&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Storage not active: %1</source>
+        <translation>Stockage inactif&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Thin pool failed: %1</source>
+        <translation>Pool léger en échec&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>RAID array degraded: %1</source>
+        <translation>Grappe RAID dégradée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Storage not checked on %1</source>
+        <translation>Stockage non vérifié sur %1</translation>
+    </message>
+    <message>
+        <source>SBD device unreadable: %1</source>
+        <translation>Disque SBD illisible&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Unsuitable sector size on %1</source>
+        <translation>Taille de secteur inadaptée sur %1</translation>
+    </message>
+    <message>
+        <source>%1 uses an unsafe protocol</source>
+        <translation>%1 utilise un protocole dangereux</translation>
+    </message>
+    <message>
+        <source>Manual fencing of %1</source>
+        <translation>Fencing manuel de %1</translation>
+    </message>
+    <message>
+        <source>Both nodes write to %1</source>
+        <translation>Les deux nœuds écrivent sur %1</translation>
+    </message>
+    <message>
+        <source>Settings of %1 differ</source>
+        <translation>Les réglages de %1 diffèrent</translation>
+    </message>
+    <message>
+        <source>corosync.conf not loaded on %1</source>
+        <translation>corosync.conf non chargé sur %1</translation>
+    </message>
+    <message>
+        <source>Perl missing on %1</source>
+        <translation>Perl absent de %1</translation>
+    </message>
+    <message>
+        <source>Outdated DRBD handler on %1</source>
+        <translation>Gestionnaire DRBD obsolète sur %1</translation>
+    </message>
+    <message>
+        <source>DHCP address on %1</source>
+        <translation>Adresse DHCP sur %1</translation>
+    </message>
+    <message>
+        <source>Risky host setting on %1</source>
+        <translation>Réglage système risqué sur %1</translation>
+    </message>
+    <message>
+        <source>Failed action of %1</source>
+        <translation>Action en échec pour %1</translation>
+    </message>
+    <message>
+        <source>%1 needs a cleanup</source>
+        <translation>%1 doit être nettoyé</translation>
+    </message>
+    <message>
+        <source>DRBD constraint on %1</source>
+        <translation>Contrainte DRBD sur %1</translation>
+    </message>
+    <message>
+        <source>Constraint left on %1</source>
+        <translation>Contrainte restée sur %1</translation>
+    </message>
+    <message>
+        <source>/etc/pve unreadable on %1</source>
+        <translation>/etc/pve illisible sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is disabled</source>
+        <translation>La ressource %1 est désactivée</translation>
+    </message>
+    <message>
+        <source>these resources cannot run without it: %1</source>
+        <translation>ces ressources en dépendent&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Start it, or disable the resources that need it</source>
+        <translation>Démarrez-la, ou désactivez les ressources qui en dépendent</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>the cluster services cannot save their state</source>
+        <translation>les services du cluster ne peuvent pas enregistrer leur état</translation>
+    </message>
+    <message>
+        <source>%1 % of its space is used</source>
+        <translation>%1&#xa0;% de l’espace est occupé</translation>
+    </message>
+    <message>
+        <source>working disks: %1 of %2</source>
+        <translation>disques en service&#xa0;: %1 sur %2</translation>
+    </message>
+    <message>
+        <source>it is out of space, so writes to its volumes fail</source>
+        <translation>il est plein&#xa0;: les écritures sur ses volumes échouent</translation>
+    </message>
+    <message>
+        <source>its metadata is full or damaged, so writes to its volumes fail</source>
+        <translation>ses métadonnées sont saturées ou endommagées&#xa0;: les écritures sur ses volumes échouent</translation>
+    </message>
+    <message>
+        <source>guests and backups cannot use it</source>
+        <translation>les VM et les sauvegardes ne peuvent pas l’utiliser</translation>
+    </message>
+    <message>
+        <source>%1 no longer reported on %2</source>
+        <translation>État de %1 introuvable sur %2</translation>
+    </message>
+    <message>
+        <source>it was faulty, and has not been read as healthy since</source>
+        <translation>il était défaillant, et aucun relevé ne l’a montré sain depuis</translation>
+    </message>
+    <message>
+        <source>If you have replaced or removed it, accept this problem</source>
+        <translation>Si vous l’avez remplacé ou retiré, acceptez ce problème</translation>
+    </message>
+    <message>
+        <source>the only copy of %1 is on %2</source>
+        <translation>la seule copie de %1 est sur %2</translation>
+    </message>
+    <message>
+        <source>the only LINSTOR controller is on %1, and before linstor-proxmox 8.3 no guest starts without it</source>
+        <translation>le seul contrôleur LINSTOR est sur %1, et aucune VM ne démarre sans lui avant linstor-proxmox 8.3</translation>
+    </message>
+    <message>
+        <source>%1 regained the DRBD quorum for %2.</source>
+        <translation>%1 a retrouvé le quorum DRBD de %2.</translation>
+    </message>
+    <message>
+        <source>Outage ended: %1</source>
+        <translation>Fin de la coupure&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>End of the incident</source>
+        <translation>Fin de l’incident</translation>
+    </message>
+    <message>
+        <source>SBD has no disk and two_node is set, so %1 resets itself when %2 is lost. Add an SBD disk or a quorum server</source>
+        <translation>SBD n’a pas de disque et two_node est activé&#xa0;: %1 se réinitialise si %2 est perdu. Ajoutez un disque SBD ou un serveur de quorum</translation>
+    </message>
+    <message>
+        <source>SBD on %1 does not trust the quorum server. Make SBD_WATCHDOG_TIMEOUT longer than the sync_timeout of the QDevice</source>
+        <translation>Sur %1, SBD ne se fie pas au serveur de quorum. Réglez SBD_WATCHDOG_TIMEOUT au-delà du sync_timeout du QDevice</translation>
+    </message>
+    <message>
+        <source>%1 would take over before %2 has reset. Make msgwait twice the watchdog timeout of the SBD disk</source>
+        <translation>%1 prendrait le relais avant la réinitialisation de %2. Réglez msgwait au double du délai du watchdog du disque SBD</translation>
+    </message>
+    <message>
+        <source>%1 would give up fencing %2. Make stonith-timeout longer than the msgwait of the SBD disk</source>
+        <translation>%1 abandonnerait le fencing de %2. Réglez stonith-timeout au-delà du msgwait du disque SBD</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach the slot of %2 on a majority of the SBD disks</source>
+        <translation>%1 n’accède pas à l’emplacement de %2 sur une majorité des disques SBD</translation>
+    </message>
+    <message>
+        <source>sbd is not running on both %1 and %2</source>
+        <translation>sbd ne tourne pas à la fois sur %1 et sur %2</translation>
+    </message>
+    <message>
+        <source>%1 would take over before %2 has reset. Make stonith-watchdog-timeout twice the SBD watchdog timeout</source>
+        <translation>%1 prendrait le relais avant la réinitialisation de %2. Réglez stonith-watchdog-timeout au double du délai du watchdog SBD</translation>
+    </message>
+    <message>
+        <source>fencing of %2 by %1 is not verified (the SBD settings or disks could not be read)</source>
+        <translation>le fencing de %2 par %1 n’est pas vérifié (réglages ou disques SBD illisibles)</translation>
+    </message>
+    <message>
+        <source>fencing requires a majority of the SBD disks</source>
+        <translation>le fencing nécessite une majorité des disques SBD</translation>
+    </message>
+    <message>
+        <source>Check that the fault is gone, then acknowledge its incident</source>
+        <translation>Vérifiez que le défaut a disparu, puis acquittez son incident</translation>
+    </message>
+    <message>
+        <source>the loss of either node, or of their link, would block its I/O</source>
+        <translation>la perte d’un nœud ou de leur lien bloquerait ses E/S</translation>
+    </message>
+    <message>
+        <source>Reconnect the third DRBD node, or add a diskless one that votes</source>
+        <translation>Reconnectez le troisième nœud DRBD, ou ajoutez-en un sans disque qui vote</translation>
+    </message>
+    <message>
+        <source>No DRBD tiebreaker</source>
+        <translation>Pas d’arbitre DRBD</translation>
+    </message>
+    <message>
+        <source>No DRBD tiebreaker for %1</source>
+        <translation>Pas d’arbitre DRBD pour %1</translation>
     </message>
 </context>
 <context>
@@ -24847,10 +25335,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Accepter ce risque de conception</translation>
     </message>
     <message>
-        <source>Accept</source>
-        <translation>Accepter</translation>
-    </message>
-    <message>
         <source>Bond two network interfaces for the replication link</source>
         <translation>Agrégez deux interfaces réseau pour le lien de réplication</translation>
     </message>
@@ -24885,6 +25369,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Let DRBD fence the peer: set “fencing resource-and-stonith” and a fence-peer handler</source>
         <translation>Laissez DRBD fencer l’autre nœud&#xa0;: configurez «&#xa0;fencing resource-and-stonith&#xa0;» et un gestionnaire fence-peer</translation>
+    </message>
+    <message>
+        <source>Accept…</source>
+        <translation>Accepter…</translation>
     </message>
 </context>
 <context>
@@ -27651,6 +28139,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>Abandon…</source>
         <translation>Abandonner…</translation>
     </message>
+    <message>
+        <source>This includes:</source>
+        <translation>Ce problème comprend&#xa0;:</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ProblemWords</name>
@@ -27673,10 +28165,6 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>%1 or more</source>
         <translation>%1 ou plus</translation>
-    </message>
-    <message>
-        <source>Accepted on the Failover page</source>
-        <translation>Accepté sur la page Bascule</translation>
     </message>
     <message>
         <source>Accepted by %1: %2</source>
@@ -27769,6 +28257,46 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Abandon…</source>
         <translation>Abandonner…</translation>
+    </message>
+    <message>
+        <source>Accepted in the profile</source>
+        <translation>Accepté dans le profil</translation>
+    </message>
+    <message>
+        <source>Clean up…</source>
+        <translation>Nettoyer…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Démarrer…</translation>
+    </message>
+    <message>
+        <source>Unfreeze…</source>
+        <translation>Dégeler…</translation>
+    </message>
+    <message>
+        <source>Clear constraints…</source>
+        <translation>Lever les contraintes…</translation>
+    </message>
+    <message>
+        <source>Replicate…</source>
+        <translation>Répliquer…</translation>
+    </message>
+    <message>
+        <source>Attach…</source>
+        <translation>Attacher…</translation>
+    </message>
+    <message>
+        <source>Restore the votes…</source>
+        <translation>Rétablir les voix…</translation>
+    </message>
+    <message>
+        <source>Join…</source>
+        <translation>Rejoindre…</translation>
+    </message>
+    <message>
+        <source>Fix…</source>
+        <translation>Corriger…</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/machineprobes.h"
 
-#include "core/model/health/readerfindings.h"
+#include "core/model/health/readerproblems.h"
 
 #include <cmath>
 

@@ -27,13 +27,31 @@ IncidentBatch readStoredIncidentBatch(const QString &cluster)
     return batch.value_or(IncidentBatch());
 }
 
+QList<IncidentRecord> loadStoredIncidents(Session &session)
+{
+    const IncidentBatch stored = readStoredIncidentBatch(session.profile().name);
+    ClusterMonitor &monitor = session.monitor();
+    const QSignalBlocker quiet(monitor); // the caller is about to read it
+    monitor.incidents().mergeAcceptances(acceptancesFromMarkers(stored.markers));
+    publishAcceptedSettings(monitor.incidents(), session.store(), QDateTime::currentDateTimeUtc(),
+                            session.profile().acceptedRisks);
+    monitor.setForeignIncidents(stored.records);
+    return stored.records;
+}
+
+Expected<void> storeDecisions(const QString &cluster, QList<Acceptance> decisions)
+{
+    const QList<Acceptance> stored
+        = acceptancesFromMarkers(readStoredIncidentBatch(cluster).markers);
+    for (Acceptance &decision : decisions)
+        decision = withTimeAfterStoredDecision(decision, stored);
+    return IncidentFile(incidentsPath(cluster), historyPath(cluster))
+        .write({}, markersForNewerAcceptances(decisions, {}));
+}
+
 void loadAcceptedSettings(Session &session)
 {
-    if (!hasUncheckedSettings(*session.store().current()))
-        return;
-    IncidentStore &incidents = session.monitor().incidents();
-    incidents.mergeAcceptances(
-        acceptancesFromMarkers(readStoredIncidentBatch(session.profile().name).markers));
-    publishAcceptedSettings(incidents, session.store(), QDateTime::currentDateTimeUtc());
+    if (hasUncheckedSettings(*session.store().current()))
+        loadStoredIncidents(session);
 }
 } // namespace Ctl

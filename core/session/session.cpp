@@ -93,10 +93,7 @@ Session::Session(ClusterProfile profile, SharedSecrets secretCache)
         = clusterStateFilePath(m_profile.name, QStringLiteral("stacks"), QStringLiteral(".txt"));
     m_store.reset(m_profile.name, machinesOf(m_profile), readLastStack(stackFile));
     persistDetectedStack(m_store, stackFile);
-    followAcceptedSettings(m_monitor.incidents(), m_store, m_clock);
-    if (!m_profile.acceptedRisks.isEmpty())
-        m_store.apply(
-            {{.observer = Workstation(), .facts = {AcceptedRisksFact{m_profile.acceptedRisks}}}});
+    followAcceptedSettings(m_monitor.incidents(), m_store, m_clock, m_profile.acceptedRisks);
     for (const ProfileMachine &machine : m_profile.machines) {
         auto transport = std::make_unique<SshSession>(endpointOf(machine, m_profile));
         m_prompts.listenTo(*transport);

@@ -125,6 +125,22 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::EndMaintenance;
     case Core::Remedy::ArmHa:
         return Core::VerbKind::ArmHa;
+    case Core::Remedy::StartGuest:
+        return Core::VerbKind::StartGuest;
+    case Core::Remedy::Unfreeze:
+        return Core::VerbKind::ThawService;
+    case Core::Remedy::ClearConstraints:
+        return Core::VerbKind::ClearBans;
+    case Core::Remedy::Replicate:
+        return Core::VerbKind::Replicate;
+    case Core::Remedy::AttachDisk:
+        return Core::VerbKind::Attach;
+    case Core::Remedy::RestoreVotes:
+        return Core::VerbKind::RestoreVotes;
+    case Core::Remedy::JoinCluster:
+        return Core::VerbKind::JoinCluster;
+    case Core::Remedy::StartCluster:
+        return Core::VerbKind::ColdStart;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
     case Core::Remedy::ResumeJob:
@@ -146,5 +162,16 @@ Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot 
             return machineSubject(node);
     }
     return machineSubject(nodes.value(0));
+}
+
+ActionOffer remedyOffer(Core::VerbKind kind, const Core::Problem &problem, const ClusterView &view)
+{
+    const Subject subject = remedySubject(problem, *view.snapshot);
+    if (const std::optional<ActionOffer> inMenu = offerOf(kind, subject, view))
+        return *inMenu;
+    Core::Verb verb{.kind = kind, .vmid = problem.guest, .resource = problem.resource};
+    if (problem.guest == 0)
+        verb.node = problem.node.isEmpty() ? Core::nodesOf(*view.snapshot).value(0) : problem.node;
+    return offerOf(verb, view);
 }
 } // namespace Gui

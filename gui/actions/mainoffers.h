@@ -18,4 +18,6 @@ QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view);
 std::optional<Core::VerbKind> verbOf(Core::Remedy remedy);
 // Returns the target of a problem's remedy. A cluster-wide remedy is run on a reachable node.
 Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot);
+// If no menu offers the verb at the moment, its plan says why.
+ActionOffer remedyOffer(Core::VerbKind kind, const Core::Problem &problem, const ClusterView &view);
 } // namespace Gui

@@ -4,6 +4,7 @@
 
 #include "core/action/engine/actionrunner.h"
 #include "core/config/profilefile.h"
+#include "core/incidents/acceptances.h"
 #include "core/session/profileparts.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/actions/tasklist.h"
@@ -32,10 +33,11 @@ OpenSessions::OpenSessions(const Options &options, Core::Settings &settings, Mai
     connect(&m_window, &MainWindow::roleChosen, this, &OpenSessions::chooseRole);
     connect(&m_window.topology().whatIf(), &WhatIf::partConnectionsEdited, this,
             &OpenSessions::storeSharedParts);
-    connect(&m_window.failover(), &FailoverPage::acceptedRisksChanged, this,
-            &OpenSessions::storeAcceptedRisks);
-    connect(&m_window.page().problems(), &ProblemsPage::acceptedRisksChanged, this,
-            &OpenSessions::storeAcceptedRisks);
+    connect(&m_window.failover(), &FailoverPage::riskDecisionRequested, this,
+            [this](const QString &risk) {
+                if (!m_lock.rejectIfLocked(m_notices))
+                    m_window.page().problems().acceptOrReopen(Core::problemIdOfRisk(risk));
+            });
     connect(&m_lock, &ProgramLock::lockedChanged, this, &OpenSessions::enforceLock);
     m_window.actions().on(ActionId::Refresh, *this, [this] {
         if (const auto open = m_open.find(m_window.currentCluster()); open != m_open.end())
@@ -266,16 +268,6 @@ void OpenSessions::storeSharedParts(const QMap<Core::NodeName, Core::PartConnect
     changeProfile(open->second, [&partsByNode](Core::ClusterProfile &kept) {
         Core::setParts(kept, partsByNode);
     });
-}
-
-void OpenSessions::storeAcceptedRisks(const QStringList &ids)
-{
-    const auto open = m_open.find(m_window.currentCluster());
-    if (open == m_open.end() || m_lock.rejectIfLocked(m_notices))
-        return;
-    open->second.session->store().apply(
-        {{.observer = Core::Workstation(), .facts = {Core::AcceptedRisksFact{ids}}}});
-    changeProfile(open->second, [&ids](Core::ClusterProfile &kept) { kept.acceptedRisks = ids; });
 }
 
 // Does not change the roles stored in the profiles.

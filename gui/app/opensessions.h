@@ -54,7 +54,6 @@ private:
     void showRecording(OpenRecording *recording);
     void chooseRole(const QString &cluster, Core::UserRole role);
     // Store the accepted risks, or the power supplies and switches, of the current cluster.
-    void storeAcceptedRisks(const QStringList &ids);
     void storeSharedParts(const QMap<Core::NodeName, Core::PartConnections> &partsByNode);
     void changeProfile(const OpenSession &open,
                        const std::function<void(Core::ClusterProfile &)> &change);

@@ -11,6 +11,7 @@
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -117,6 +118,22 @@ void ConfFindings::setFixable(bool fixable)
 {
     m_fixable = fixable;
     m_fix->setEnabled(fixable);
+    if (!fixable || m_pendingFix.isEmpty())
+        return;
+    // Queued, because the panel may raise the version and validate the text again first.
+    QTimer::singleShot(0, this, [this] {
+        if (!m_fixable || m_findings.isEmpty())
+            return;
+        const Core::Message text = std::exchange(m_pendingFix, {});
+        if (const Core::Finding *finding = selected(); finding && finding->text == text)
+            m_fix->click();
+    });
+}
+
+void ConfFindings::fixWhenReady(const Core::Message &text)
+{
+    m_pendingFix = text;
+    setFixable(m_fixable);
 }
 
 void ConfFindings::fillItem(QListWidgetItem &item, const Core::Finding &finding) const

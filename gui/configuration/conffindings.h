@@ -25,6 +25,7 @@ public:
     void selectLine(int line); // selects the first result on that line
     // Selects the result with this text and focuses the list, now or at the next show().
     void reveal(const Core::Message &text);
+    void fixWhenReady(const Core::Message &text); // applies its fix once the text is validated
     // Pass false if the text has changed since the check, or is read-only.
     void setFixable(bool fixable);
     const QList<Core::Finding> &findings() const { return m_findings; }
@@ -51,6 +52,7 @@ private:
     const Theme &m_theme;
     QList<Core::Finding> m_findings;
     Core::Message m_pendingReveal;
+    Core::Message m_pendingFix;
     bool m_fixApplied = false;
     bool m_fixable = false;
     QLabel *m_summary;

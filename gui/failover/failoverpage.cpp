@@ -244,16 +244,12 @@ void FailoverPage::applyFix(const GapFix &fix)
     const Scenario *scenario = selected();
     if (!scenario)
         return;
-    const QString risk = Core::riskId(scenario->prediction.failures);
-    QStringList otherRisks = m_view.snapshot->acceptedRisks;
-    otherRisks.removeAll(risk);
     switch (fix.action) {
     case GapFix::Action::None:
         return;
     case GapFix::Action::AcceptRisk:
-        return emit acceptedRisksChanged(otherRisks << risk);
     case GapFix::Action::ReopenRisk:
-        return emit acceptedRisksChanged(otherRisks);
+        return emit riskDecisionRequested(Core::riskId(scenario->prediction.failures));
     case GapFix::Action::EditParts:
         return emit partsRequested();
     case GapFix::Action::Recipe:

@@ -42,7 +42,7 @@ signals:
     void planRequested(const Core::Verb &verb);
     void recipeRequested(Gui::ConfRecipeId recipe, int guest);
     void pageRequested(const QString &id);
-    void acceptedRisksChanged(const QStringList &ids); // to be stored in the profile
+    void riskDecisionRequested(const QString &risk); // to accept it, or to reopen it
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -322,7 +322,7 @@ private:
         if (m_prediction.accepted)
             add({tr("This design risk is accepted"), tr("Reopen"), Action::ReopenRisk}, isLive());
         else if (m_prediction.designRisk && isLive())
-            add({tr("Accept this design risk"), tr("Accept"), Action::AcceptRisk});
+            add({tr("Accept this design risk"), tr("Accept…"), Action::AcceptRisk});
     }
 
     const Scenario &m_scenario;

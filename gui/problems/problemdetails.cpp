@@ -56,20 +56,18 @@ ProblemQuotes collectProblemEvidence(const Core::Problem &problem, const Cluster
     return {quotes.join(u"\n\n"_s), sources.join(u'\n')};
 }
 
-QString effectsText(const Core::Problem &cause, const Core::Problems &all)
+QString problemListText(const QString &heading, const Core::Problems &problems)
 {
     QStringList lines;
-    for (const Core::Problem &problem : all) {
-        if (!problem.explainedBy.isEmpty() && Core::rootCauseOf(problem, all).id() == cause.id())
-            lines << u"• "_s + problemTitle(problem);
-    }
+    for (const Core::Problem &problem : problems)
+        lines << u"• "_s + problemTitle(problem);
     if (lines.isEmpty())
         return {};
     const int more = int(lines.size() - effectsListed);
     lines = lines.mid(0, effectsListed);
     if (more > 0)
         lines << ProblemDetails::tr("and %n more", nullptr, more);
-    return ProblemDetails::tr("This also explains:") + u'\n' + lines.join(u'\n');
+    return heading + u'\n' + lines.join(u'\n');
 }
 } // namespace
 
@@ -121,11 +119,13 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     });
 }
 
-void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSource &source,
-                          const Core::Problems &all)
+void ProblemDetails::show(const Core::ProblemRow &row, const ClusterSource &source,
+                          const QString &incident)
 {
-    const Core::Problem &problem = tracked.problem;
-    m_incidentId = tracked.incident;
+    Core::Problem problem = row.lead();
+    for (const Core::Problem &member : row.members)
+        Core::addEvidence(problem.evidence, member.evidence);
+    m_incidentId = incident;
     m_isAccepted = problem.acceptance.has_value();
     m_title->setText(problemTitle(problem));
     QStringList paragraphs{Core::rendered(problem.consequence)};
@@ -133,7 +133,10 @@ void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSour
         paragraphs << tr("Next step: %1").arg(Core::rendered(problem.nextStep));
     if (problem.acceptance)
         paragraphs << acceptanceSentence(*problem.acceptance);
-    paragraphs << effectsText(problem, all) << tr("ID: %1").arg(problem.id());
+    if (row.members.size() > 1)
+        paragraphs << problemListText(tr("This includes:"), row.members);
+    paragraphs << problemListText(tr("This also explains:"), row.effects)
+               << tr("ID: %1").arg(row.id);
     paragraphs.removeAll(QString());
     m_text->setText(paragraphs.join(u"\n\n"_s));
 
@@ -147,7 +150,7 @@ void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSour
     m_incident->setVisible(!m_incidentId.isEmpty());
     m_accept->setText(m_isAccepted ? tr("Reopen") : tr("Accept…"));
     m_accept->setVisible(!source.replay());
-    m_fix->setText(primaryProblemFix(problem).text);
+    m_fix->setText(primaryProblemFix(fixableMemberOf(row)).text);
     m_abandon->setVisible(problem.remedy == Core::Remedy::ResumeJob);
     m_fix->setVisible(!m_fix->text().isEmpty());
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/problemrows.h"
 #include "core/monitor/clustermonitor.h"
 
 #include <QFrame>
@@ -24,8 +25,7 @@ class ProblemDetails : public QFrame
 public:
     explicit ProblemDetails(const Theme &theme, QWidget *parent = nullptr);
 
-    void show(const Core::TrackedProblem &tracked, const ClusterSource &source,
-              const Core::Problems &all);
+    void show(const Core::ProblemRow &row, const ClusterSource &source, const QString &incident);
 
 signals:
     void acceptRequested();

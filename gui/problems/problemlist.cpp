@@ -21,6 +21,11 @@ constexpr QSize problemRowSize(1, 56); // three lines; the header sets the width
 constexpr QSize problemGroupSize(1, 30);
 constexpr int problemAgeWidth = 124; // px
 constexpr int leftAndCentered = int(Qt::AlignLeft | Qt::AlignVCenter);
+
+ProblemGroup groupOfRow(const Core::ProblemRow &row)
+{
+    return groupOf(row.members.first());
+}
 } // namespace
 
 ProblemList::ProblemList(const Theme &theme, QWidget *parent) : QTreeWidget(parent)
@@ -39,14 +44,18 @@ ProblemList::ProblemList(const Theme &theme, QWidget *parent) : QTreeWidget(pare
     connect(this, &QTreeWidget::itemActivated, this, [this] { emit fixRequested(selectedId()); });
 }
 
-void ProblemList::setProblems(const Core::Problems &problems, const QDateTime &now)
+void ProblemList::setRows(const QList<Core::ProblemRow> &rows, const QDateTime &now)
 {
     QStringList layout;
-    for (const Core::Problem &problem : problems)
-        layout << problem.id() << groupTitle(groupOf(problem)) << primaryProblemFix(problem).text;
+    for (const Core::ProblemRow &cause : rows) {
+        layout << groupTitle(groupOfRow(cause)) << primaryProblemFix(fixableMemberOf(cause)).text;
+        for (const Core::Problem &member : cause.members)
+            layout << member.id();
+    }
     if (std::exchange(m_layout, layout) != layout)
-        rebuild(problems);
-    for (const Core::Problem &problem : problems) {
+        rebuild(rows);
+    for (const Core::ProblemRow &cause : rows) {
+        const Core::Problem problem = cause.lead();
         QTreeWidgetItem &row = *m_rows.value(problem.id());
         const QString detail = problem.acceptance ? acceptanceSentence(*problem.acceptance)
                                                   : Core::rendered(problem.consequence);
@@ -57,7 +66,7 @@ void ProblemList::setProblems(const Core::Problems &problems, const QDateTime &n
     }
 }
 
-void ProblemList::rebuild(const Core::Problems &problems)
+void ProblemList::rebuild(const QList<Core::ProblemRow> &rows)
 {
     const QString selected = selectedId();
     const int scrolledTo = verticalScrollBar()->value();
@@ -67,16 +76,16 @@ void ProblemList::rebuild(const Core::Problems &problems)
     setColumnWidth(Fix, 0);
     for (const ProblemGroup group :
          {ProblemGroup::Now, ProblemGroup::NextFailure, ProblemGroup::Advice}) {
-        if (std::ranges::count(problems, group, groupOf) == 0)
+        if (std::ranges::count(rows, group, groupOfRow) == 0)
             continue;
         auto *heading = new QTreeWidgetItem(this, {groupTitle(group)});
         heading->setFlags(Qt::NoItemFlags);
         heading->setData(Description, MutedRole, true);
         heading->setData(Description, Qt::TextAlignmentRole, leftAndCentered);
         heading->setSizeHint(Description, problemGroupSize);
-        for (const Core::Problem &problem : problems) {
-            if (groupOf(problem) == group)
-                addRow(problem);
+        for (const Core::ProblemRow &cause : rows) {
+            if (groupOfRow(cause) == group)
+                addRow(cause);
         }
     }
     setCurrentItem(m_rows.value(selected, topLevelItem(1)));
@@ -84,17 +93,19 @@ void ProblemList::rebuild(const Core::Problems &problems)
         verticalScrollBar()->setValue(scrolledTo);
 }
 
-void ProblemList::addRow(const Core::Problem &problem)
+void ProblemList::addRow(const Core::ProblemRow &cause)
 {
+    const Core::Problem problem = cause.lead();
     auto *row = new QTreeWidgetItem(this);
-    m_rows.insert(problem.id(), row);
+    for (const Core::Problem &member : cause.members)
+        m_rows.insert(member.id(), row);
     row->setData(Description, problemIdRole, problem.id());
     row->setData(Description, SignRole, true);
     row->setData(Description, Qt::TextAlignmentRole, leftAndCentered);
     row->setSizeHint(Description, problemRowSize);
     row->setData(Age, MutedRole, true);
     row->setData(Age, Qt::TextAlignmentRole, leftAndCentered);
-    const QString fix = primaryProblemFix(problem).text;
+    const QString fix = primaryProblemFix(fixableMemberOf(cause)).text;
     if (fix.isEmpty())
         return;
     auto *button = new QPushButton(fix);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/health/problem.h"
+#include "core/model/health/problemrows.h"
 
 #include <QTreeWidget>
 
@@ -20,18 +21,18 @@ public:
 
     explicit ProblemList(const Theme &theme, QWidget *parent = nullptr);
 
-    void setProblems(const Core::Problems &problems, const QDateTime &now);
-    QString selectedId() const; // empty if nothing is selected
+    void setRows(const QList<Core::ProblemRow> &rows, const QDateTime &now);
+    QString selectedId() const; // of the first member; empty if nothing is selected
     void select(const QString &id);
 
 signals:
     void fixRequested(const QString &id);
 
 private:
-    void rebuild(const Core::Problems &problems);
-    void addRow(const Core::Problem &problem);
+    void rebuild(const QList<Core::ProblemRow> &rows);
+    void addRow(const Core::ProblemRow &cause);
 
     QStringList m_layout; // the data from which the rows and buttons were built
-    QHash<QString, QTreeWidgetItem *> m_rows; // by id
+    QHash<QString, QTreeWidgetItem *> m_rows; // by the id of each member
 };
 } // namespace Gui

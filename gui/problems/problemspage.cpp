@@ -111,8 +111,14 @@ void ProblemsPage::connectParts()
             emit remedyRequested(selected->problem);
         }
     });
-    connect(m_details, &ProblemDetails::acceptRequested, this, &ProblemsPage::askToAccept);
-    connect(m_details, &ProblemDetails::reopenRequested, this, &ProblemsPage::reopen);
+    connect(m_details, &ProblemDetails::acceptRequested, this, [this] {
+        if (const auto row = rowStartingWith(m_list->selectedId()))
+            askToAccept(*row);
+    });
+    connect(m_details, &ProblemDetails::reopenRequested, this, [this] {
+        if (const auto row = rowStartingWith(m_list->selectedId()))
+            reopen(*row);
+    });
     connect(m_details, &ProblemDetails::incidentRequested, this, &ProblemsPage::incidentRequested);
 }
 
@@ -146,21 +152,20 @@ void ProblemsPage::refresh()
         noteRunningPlan(m_problems, *plan, *m_source->snapshot());
     for (Core::TrackedProblem &tracked : m_problems)
         insertClusterName(tracked.problem, m_source->snapshot()->clusterName);
-    Core::Problems open;
-    Core::Problems accepted;
-    for (const Core::Problem &problem : withoutTracking(m_problems)) {
-        if (problem.acceptance)
-            accepted << problem;
-        else if (problem.explainedBy.isEmpty()
-                 && !(isChecking && problem.state == Core::VerdictState::Unknown))
-            open << problem;
+    QList<Core::ProblemRow> open;
+    QList<Core::ProblemRow> accepted;
+    for (const Core::ProblemRow &row : Core::problemRowsOf(withoutTracking(m_problems))) {
+        if (row.members.first().acceptance)
+            accepted << row;
+        else if (!isChecking || row.members.first().state != Core::VerdictState::Unknown)
+            open << row;
     }
     showCounts(open.size(), accepted.size());
     const bool showsOpen = m_filter->choice() == OpenProblems;
-    const Core::Problems &shown = showsOpen ? open : accepted;
-    m_list->setProblems(shown, m_source ? m_source->now() : QDateTime());
-    m_list->setVisible(!shown.isEmpty());
-    m_empty->setVisible(shown.isEmpty());
+    m_rows = showsOpen ? open : accepted;
+    m_list->setRows(m_rows, m_source ? m_source->now() : QDateTime());
+    m_list->setVisible(!m_rows.isEmpty());
+    m_empty->setVisible(m_rows.isEmpty());
     if (!showsOpen)
         m_empty->setText(tr("No problem is accepted."));
     else
@@ -186,16 +191,23 @@ void ProblemsPage::showSelected()
 {
     const auto selected = problemWithId(m_list->selectedId());
     m_details->setVisible(selected.has_value());
-    if (selected)
-        m_details->show(*selected, *m_source, withoutTracking(m_problems));
+    if (const auto row = rowStartingWith(m_list->selectedId()); row && selected)
+        m_details->show(*row, *m_source, selected->incident);
+}
+
+std::optional<Core::ProblemRow> ProblemsPage::rowStartingWith(const QString &id) const
+{
+    const Core::ProblemRow *found = Core::firstOf(
+        m_rows, [&id](const Core::ProblemRow &row) { return row.members.first().id() == id; });
+    return found && m_source ? std::optional(*found) : std::nullopt;
 }
 
 void ProblemsPage::fix(const QString &id)
 {
-    const auto tracked = problemWithId(id);
-    if (!tracked)
+    const auto row = rowStartingWith(id);
+    if (!row)
         return;
-    const Core::Problem &problem = tracked->problem;
+    const Core::Problem &problem = fixableMemberOf(*row);
     if (problem.remedy != Core::Remedy::None) {
         emit remedyRequested(problem);
     } else if (const QString page = primaryProblemFix(problem).page; !page.isEmpty()) {
@@ -204,35 +216,41 @@ void ProblemsPage::fix(const QString &id)
     }
 }
 
-void ProblemsPage::askToAccept()
+void ProblemsPage::acceptOrReopen(const QString &id)
 {
-    const auto selected = problemWithId(m_list->selectedId());
-    if (!selected)
+    const Core::Problem *problem = m_source
+        ? Core::firstWith(m_source->monitor().view().health.problems, &Core::Problem::id, id)
+        : nullptr;
+    if (!problem)
         return;
-    auto *dialog = new AcceptDialog(selected->problem, this);
+    const Core::ProblemRow row{id, problem->title, {*problem}};
+    if (problem->acceptance)
+        reopen(row);
+    else
+        askToAccept(row);
+}
+
+void ProblemsPage::askToAccept(const Core::ProblemRow &row)
+{
+    auto *dialog = new AcceptDialog(row.lead(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, m_source,
-            [dialog, source = m_source, problem = selected->problem] {
-                // The dialog accepts only a valid reason.
-                if (const auto acceptance
-                    = Core::createAcceptance(problem, Core::userName(), dialog->reason(),
-                                             dialog->duration(), source->now()))
-                    storeDecision(source->monitor().incidents(), *acceptance);
-            });
+    connect(dialog, &QDialog::accepted, m_source, [dialog, source = m_source, row] {
+        for (const Core::Problem &problem : row.members) {
+            // The dialog accepts only a valid reason.
+            if (const auto acceptance = Core::createAcceptance(
+                    problem, Core::userName(), dialog->reason(), dialog->duration(), source->now()))
+                storeDecision(source->monitor().incidents(), *acceptance);
+        }
+    });
     dialog->open();
 }
 
-void ProblemsPage::reopen()
+void ProblemsPage::reopen(const Core::ProblemRow &row)
 {
-    const auto selected = problemWithId(m_list->selectedId());
-    if (!selected || !selected->problem.acceptance)
-        return;
-    const Core::Problem &problem = selected->problem;
-    if (problem.acceptance->at.isValid())
-        storeDecision(m_source->monitor().incidents(),
-                      Core::revokedAcceptance(*problem.acceptance, m_source->now()));
-    QStringList risks = m_source->snapshot()->acceptedRisks;
-    if (problem.kind == Core::ProblemKind::DesignRisk && risks.removeAll(problem.subject) > 0)
-        emit acceptedRisksChanged(risks);
+    for (const Core::Problem &problem : row.members) {
+        if (problem.acceptance)
+            storeDecision(m_source->monitor().incidents(),
+                          Core::revokedAcceptance(*problem.acceptance, m_source->now()));
+    }
 }
 } // namespace Gui

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/problemrows.h"
 #include "core/monitor/clustermonitor.h"
 #include "gui/base/clustersource.h"
 #include "gui/base/subject.h"
@@ -39,6 +40,7 @@ public:
     using PlanLookup = std::function<const Core::ActionPlan *()>;
     void setRunningPlanLookup(PlanLookup lookup) { m_runningPlan = std::move(lookup); }
     void refresh(); // does nothing while the page is hidden
+    void acceptOrReopen(const QString &id); // one problem; also while the page is hidden
     ProblemList &list() const { return *m_list; }
 
 signals:
@@ -48,7 +50,6 @@ signals:
     void revealRequested(const Core::Problem &problem);
     void incidentRequested(const QString &id);
     void menuRequested(const Gui::Subject &subject, const QPoint &at);
-    void acceptedRisksChanged(const QStringList &ids); // to be stored in the profile
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -60,8 +61,9 @@ private:
     void showCounts(qsizetype open, qsizetype accepted);
     void showSelected();
     void fix(const QString &id);
-    void askToAccept();
-    void reopen();
+    std::optional<Core::ProblemRow> rowStartingWith(const QString &id) const;
+    void askToAccept(const Core::ProblemRow &row);
+    void reopen(const Core::ProblemRow &row);
 
     QLabel *m_title;
     Switcher *m_filter;
@@ -71,5 +73,6 @@ private:
     QPointer<ClusterSource> m_source;
     PlanLookup m_runningPlan;
     QList<Core::TrackedProblem> m_problems;
+    QList<Core::ProblemRow> m_rows; // those that are listed
 };
 } // namespace Gui

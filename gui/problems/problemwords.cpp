@@ -3,6 +3,8 @@
 #include "gui/problems/problemwords.h"
 
 #include "core/action/safety/verbcommand.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/vm.h"
 #include "gui/base/words.h"
 
 #include <QCoreApplication>
@@ -100,7 +102,7 @@ QString problemAge(const Core::Problem &problem, const QDateTime &now)
 QString acceptanceSentence(const Core::Acceptance &acceptance)
 {
     if (!acceptance.at.isValid())
-        return ProblemWords::tr("Accepted on the Failover page");
+        return ProblemWords::tr("Accepted in the profile");
     if (!acceptance.until.isValid())
         return ProblemWords::tr("Accepted by %1: %2").arg(acceptance.author, acceptance.reason);
     return ProblemWords::tr("Accepted by %1 until %2: %3")
@@ -131,7 +133,24 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::RepairSplitBrain:
         return ProblemWords::tr("Repair…");
     case Core::Remedy::ResetService:
-        return ProblemWords::tr("Reset %1…").arg(problem.guest);
+        return Core::isIdFromGuestName(problem.guest)
+            ? ProblemWords::tr("Clean up…")
+            : ProblemWords::tr("Reset %1…").arg(problem.guest);
+    case Core::Remedy::StartGuest:
+    case Core::Remedy::StartCluster:
+        return ProblemWords::tr("Start…");
+    case Core::Remedy::Unfreeze:
+        return ProblemWords::tr("Unfreeze…");
+    case Core::Remedy::ClearConstraints:
+        return ProblemWords::tr("Clear constraints…");
+    case Core::Remedy::Replicate:
+        return ProblemWords::tr("Replicate…");
+    case Core::Remedy::AttachDisk:
+        return ProblemWords::tr("Attach…");
+    case Core::Remedy::RestoreVotes:
+        return ProblemWords::tr("Restore the votes…");
+    case Core::Remedy::JoinCluster:
+        return ProblemWords::tr("Join…");
     case Core::Remedy::EndMaintenance:
     case Core::Remedy::ArmHa:
         return ProblemWords::tr("End maintenance…");
@@ -139,11 +158,22 @@ QString remedyText(const Core::Problem &problem)
     return {};
 }
 
+const Core::Problem &fixableMemberOf(const Core::ProblemRow &row)
+{
+    const Core::Problem *fixable = Core::firstOf(row.members, [](const Core::Problem &member) {
+        return member.remedy != Core::Remedy::None || member.code() == u"configuration.warning";
+    });
+    return fixable ? *fixable : row.members.first();
+}
+
 ProblemFix primaryProblemFix(const Core::Problem &problem)
 {
     if (problem.remedy != Core::Remedy::None)
         return {.text = remedyText(problem)};
     const QString code = problem.code();
+    if (code == u"configuration.warning"
+        && (!problem.nextStep.isEmpty() || problem.subject.startsWith(u"C05")))
+        return {ProblemWords::tr("Fix…"), u"configuration"_s};
     if (code == u"configuration.warning" || code == u"corosync.broken" || code == u"C15")
         return {ProblemWords::tr("Edit"), u"configuration"_s};
     if (code == u"setup.failed" || code.startsWith(u"health.host."))

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/health/problem.h"
+#include "core/model/health/problemrows.h"
 #include "gui/base/statusstyle.h"
 #include "gui/base/subject.h"
 
@@ -28,4 +29,6 @@ struct ProblemFix {
     QString page = {};
 };
 ProblemFix primaryProblemFix(const Core::Problem &problem);
+// The member whose fix is the button of the row: a plan or an edit, if any member has one.
+const Core::Problem &fixableMemberOf(const Core::ProblemRow &row);
 } // namespace Gui

@@ -387,7 +387,7 @@ void ActionMenus::openRemedyPlan(const Core::Problem &problem)
         return openSplitBrain();
     const OpenCluster *cluster = m_clusters.current();
     if (const std::optional<VerbKind> verb = verbOf(problem.remedy); verb && cluster)
-        presentPlan(*verb, remedySubject(problem, *cluster->view.snapshot));
+        presentPlan(remedyOffer(*verb, problem, cluster->view).planner);
 }
 
 void ActionMenus::moveGuest(int guest, const Core::NodeName &target)

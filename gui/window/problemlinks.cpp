@@ -48,9 +48,13 @@ void linkProblemsPage(MainWindow &window)
         ConfPanel *configuration = window.configuration();
         if (problem.kind == Core::ProblemKind::DesignRisk) {
             window.page().failover().selectRisk(problem.subject);
+        } else if (problem.id().startsWith(u"configuration.warning:C05")) {
+            emit window.page().failover().recipeRequested(ConfRecipeId::SecondMethod, 0);
         } else if (configuration && problem.code() == u"configuration.warning") {
             configuration->showPage(0);
             configuration->findings().reveal(problem.title);
+            if (!problem.nextStep.isEmpty())
+                configuration->findings().fixWhenReady(problem.title);
         }
     };
     ProblemsPage &problems = window.page().problems();

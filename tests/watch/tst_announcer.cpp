@@ -55,6 +55,21 @@ private slots:
         m_now = nightAt(100);
     }
 
+    void aLoggedFailureIsNotResolvedWhileItsProblemLasts()
+    {
+        IncidentRecord record{.id = u"first"_s,
+                              .type = IncidentType::GuestFailure,
+                              .subject = u"fence-n2"_s,
+                              .origin = IncidentOrigin::Logs,
+                              .from = nightAt(10),
+                              .until = nightAt(11)};
+        IncidentRecord other = record;
+        other.id = other.subject = u"other"_s;
+        m_announcer->leaveToProblems({record, other}, {{.subject = record.subject}}, m_now);
+        updateIncidents({record, other});
+        QCOMPARE(queuedAlertsText(), u"ended:other"_s);
+    }
+
     void eachStageIsAnnouncedOnceAcrossRestarts()
     {
         IncidentRecord record = nodeFailure();

@@ -4,10 +4,10 @@
 
 #include "core/config/profilefile.h"
 #include "core/ctl/commandline.h"
-#include "core/ctl/commands/problems.h"
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/output/checkreport.h"
+#include "core/ctl/storedincidents.h"
 
 #include <QCoreApplication>
 
@@ -73,10 +73,9 @@ QList<CheckItem> pollForCheck(const ClusterProfile &profile, const CheckRequest 
     OneCluster cluster(profile, request.timeout, needsFencePaths);
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
     QCoreApplication::exec();
-    const SnapshotStore &store = cluster.session().store();
-    Health health = healthOf(*store.current(), store.ages());
-    health.problems = loadClusterProblems(cluster.session()); // with the stored acceptances
-    QList<CheckItem> items = checkItems(*store.current(), health);
+    loadStoredIncidents(cluster.session());
+    const ClusterView &view = cluster.session().monitor().view();
+    QList<CheckItem> items = checkItems(*view.snapshot, view.health);
     if (!request.only.isEmpty())
         items.removeIf([&request](const CheckItem &item) { return item.key != request.only; });
     return items;

@@ -13,12 +13,12 @@
 #include "core/ctl/output/statusjson.h"
 #include "core/ctl/storedincidents.h"
 #include "core/incidents/acceptances.h"
-#include "core/incidents/failoverproofs.h"
 #include "core/incidents/incidentfile.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/fitproblems.h"
 #include "core/model/health/problemlinks.h"
+#include "core/model/health/problemrows.h"
 #include "core/session/session.h"
 
 #include <QEventLoop>
@@ -79,13 +79,35 @@ MessageList problemDetails(const Problem &problem)
         lines << (problem.since->orEarlier
                       ? Message::tr("Since at least %1", {shortLocalTimeText(problem.since->at)})
                       : Message::tr("Since %1", {shortLocalTimeText(problem.since->at)}));
-    if (!problem.explainedBy.isEmpty())
-        lines << Message::tr("Explained by %1", {problem.explainedBy});
     if (problem.acceptance)
         lines << acceptanceText(*problem.acceptance);
-    lines << Message::tr("ID: %1", {problem.id()});
     lines.removeIf([](const Message &line) { return line.isEmpty(); });
     return lines;
+}
+
+MessageList rowDetails(const ProblemRow &row)
+{
+    MessageList lines = problemDetails(row.members.first());
+    lines << Message::tr("ID: %1", {row.id});
+    for (const Problem &member : row.members.size() > 1 ? row.members : Problems())
+        lines << Message::tr("Includes: %1 (%2)", {MessageList{member.title}, member.id()});
+    for (const Problem &effect : row.effects)
+        lines << Message::tr("Explains: %1 (%2)", {MessageList{effect.title}, effect.id()});
+    return lines;
+}
+
+void writeProblemId(JsonWriter &json, const Problem &problem)
+{
+    json.value(problem.id());
+}
+
+void writeProblemRow(JsonWriter &json, const ProblemRow &row)
+{
+    json.object({{"id", row.id},
+                 {"title", rendered(row.title)},
+                 {"severity", severityWord(row.members.first().state)},
+                 {"problems", listOf(row.members, writeProblemId)},
+                 {"explains", listOf(row.effects, writeProblemId)}});
 }
 
 void writeAcceptance(JsonWriter &json, const Acceptance &acceptance)
@@ -114,7 +136,8 @@ int listProblems(const ProblemsCall &call, const Problems &problems)
         json.object({{"format", "problems"},
                      {"cluster", call.profile.name},
                      {"at", QDateTime::currentDateTimeUtc()},
-                     {"problems", listOf(problems, writeProblem)}});
+                     {"problems", listOf(problems, writeProblem)},
+                     {"groups", listOf(problemRowsOf(problems), writeProblemRow)}});
         writeToTerminal(stdout, json.document());
     } else {
         printToStdout(withClusterName(problemsText(problems), call.cluster));
@@ -128,36 +151,61 @@ int listProblems(const ProblemsCall &call, const Problems &problems)
     return std::ranges::any_of(problems, needsAttention) ? NotWell : Done;
 }
 
-int storeAcceptance(const ProblemsCall &call, const Acceptance &decision, const Message &done)
+int storeAndShare(const ProblemsCall &call, const QList<Acceptance> &decisions, const Message &done)
 {
-    const Acceptance acceptance = withTimeAfterStoredDecision(
-        decision, acceptancesFromMarkers(readStoredIncidentBatch(call.profile.name).markers));
-    const QString &name = call.profile.name;
-    const Expected<void> written = IncidentFile(incidentsPath(name), historyPath(name))
-                                       .write({}, markersForNewerAcceptances({acceptance}, {}));
-    if (!written)
+    if (const Expected<void> written = storeDecisions(call.profile.name, decisions); !written)
         return ended(NotWell, written.error().what);
     printMessage(done);
     return exchangeWithWatcher(call.profile);
 }
 
-int acceptProblem(const ProblemsCall &call, const Problems &problems)
+// `id` names a row or a single problem.
+Problems problemsNamed(const QString &id, const Problems &problems)
 {
-    const Problem *problem = firstWith(problems, &Problem::id, call.id);
+    Problems named;
+    for (const ProblemRow &row : problemRowsOf(problems)) {
+        if (row.id == id && id.startsWith(u"cause:"))
+            named << row.members;
+    }
+    if (const Problem *single
+        = firstOf(problems, [&id](const Problem &problem) { return problem.hasId(id); }))
+        named << *single;
     const Problem allSettings{.kind = ProblemKind::FailoverUnknown, .state = VerdictState::Unknown};
-    if (!problem && call.id == allSettings.id() && firstOf(problems, isSettingProblem))
-        problem = &allSettings;
-    if (!problem)
-        return wrongUsage(Message::tr("the cluster has no problem with the ID %1", {call.id}),
-                          problemsCommand);
-    const Expected<Acceptance> acceptance
-        = createAcceptance(*problem, userName(), call.reason.value_or(QString()), call.duration,
-                           QDateTime::currentDateTimeUtc());
-    if (!acceptance)
-        return ended(BadInput, acceptance.error().what);
-    return storeAcceptance(call, *acceptance, Message::tr("Problem %1 is accepted.", {call.id}));
+    if (named.isEmpty() && id == allSettings.id() && firstOf(problems, isSettingProblem))
+        named << allSettings;
+    return named;
 }
 
+int acceptProblem(const ProblemsCall &call, const Problems &problems)
+{
+    QList<Acceptance> decisions;
+    for (const Problem &problem : problemsNamed(call.id, problems)) {
+        const Expected<Acceptance> acceptance
+            = createAcceptance(problem, userName(), call.reason.value_or(QString()), call.duration,
+                               QDateTime::currentDateTimeUtc());
+        if (!acceptance)
+            return ended(BadInput, acceptance.error().what);
+        decisions << *acceptance;
+    }
+    if (decisions.isEmpty())
+        return wrongUsage(Message::tr("the cluster has no problem with the ID %1", {call.id}),
+                          problemsCommand);
+    return storeAndShare(call, decisions, Message::tr("Problem %1 is accepted.", {call.id}));
+}
+
+int reopenListedProblem(const ProblemsCall &call, const Problems &problems)
+{
+    QList<Acceptance> decisions;
+    for (const Problem &problem : problemsNamed(call.id, problems)) {
+        if (problem.acceptance)
+            decisions << revokedAcceptance(*problem.acceptance, QDateTime::currentDateTimeUtc());
+    }
+    if (decisions.isEmpty())
+        return wrongUsage(Message::tr("problem %1 is not accepted", {call.id}), problemsCommand);
+    return storeAndShare(call, decisions, Message::tr("Problem %1 is open.", {call.id}));
+}
+
+// A stored acceptance is ended without a connection to the cluster.
 int reopenProblem(const ProblemsCall &call)
 {
     exchangeWithWatcher(call.profile);
@@ -166,13 +214,9 @@ int reopenProblem(const ProblemsCall &call)
         = acceptancesFromMarkers(readStoredIncidentBatch(call.profile.name).markers);
     const Acceptance *acceptance = firstWith(stored, &Acceptance::problem, call.id);
     if (!acceptance || !isInForce(*acceptance, now))
-        return wrongUsage(
-            Message::tr("problem %1 is not accepted; a design risk that is accepted in "
-                        "the profile is reopened with the risk command",
-                        {call.id}),
-            problemsCommand);
-    return storeAcceptance(call, revokedAcceptance(*acceptance, now),
-                           Message::tr("Problem %1 is open.", {call.id}));
+        return withProblems(call, std::bind_front(reopenListedProblem, std::cref(call)));
+    return storeAndShare(call, {revokedAcceptance(*acceptance, now)},
+                         Message::tr("Problem %1 is open.", {call.id}));
 }
 
 // Returns the exit code if an option is wrong.
@@ -204,27 +248,19 @@ std::optional<std::chrono::seconds> parseAcceptanceTime(const QString &text)
 
 Problems loadClusterProblems(Session &session)
 {
-    const IncidentBatch stored = readStoredIncidentBatch(session.profile().name);
-    ClusterMonitor &monitor = session.monitor();
-    monitor.incidents().mergeAcceptances(acceptancesFromMarkers(stored.markers));
-    monitor.refreshAges();
+    const QList<IncidentRecord> records = loadStoredIncidents(session);
     Problems problems;
-    for (const TrackedProblem &tracked : monitor.problems()) {
+    for (const TrackedProblem &tracked : session.monitor().problems()) {
         Problem problem = tracked.problem;
         const IncidentRecord *open
-            = firstOf(stored.records, [id = problem.id()](const IncidentRecord &record) {
+            = firstOf(records, [id = problem.id()](const IncidentRecord &record) {
                   return !record.until.isValid() && record.problems.contains(id);
               });
         if (open && problem.since && problem.since->orEarlier)
             problem.since->at = std::min(problem.since->at, open->from);
         problems << problem;
     }
-    // This monitor has not read the stored incidents.
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    Problems untested = untestedFailoverProblems(stored.records, monitor.view(), now);
-    applyAcceptances(untested, monitor.incidents().acceptances(), now);
-    return firstWith(problems, &Problem::kind, ProblemKind::FailoverUntested) ? problems
-                                                                              : problems + untested;
+    return problems;
 }
 
 void writeProblem(JsonWriter &json, const Problem &problem)
@@ -250,9 +286,9 @@ void writeProblem(JsonWriter &json, const Problem &problem)
 QString problemsText(const Problems &problems)
 {
     QStringList paragraphs;
-    for (const Problem &problem : problems) {
-        QString text = rendered(problemHeading(problem)).simplified() + u'\n';
-        for (const Message &line : problemDetails(problem))
+    for (const ProblemRow &row : problemRowsOf(problems)) {
+        QString text = rendered(problemHeading(row.lead())).simplified() + u'\n';
+        for (const Message &line : rowDetails(row))
             text += u"    "_s + rendered(line).simplified() + u'\n';
         paragraphs << text;
     }

@@ -7,6 +7,7 @@
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/output/replicationreport.h"
+#include "core/ctl/storedincidents.h"
 #include "core/incidents/incidentfile.h"
 #include "core/incidents/incidentmerge.h"
 #include "core/incidents/replicarestarts.h"
@@ -35,9 +36,8 @@ QList<IncidentRecord> recordedIncidentsOf(const QString &cluster)
     return *records;
 }
 
-int replicationExitCode(const ClusterSnapshot &snapshot)
+int replicationExitCode(const ClusterSnapshot &snapshot, VerdictState data)
 {
-    const VerdictState data = healthOf(snapshot).data.state;
     if (data == VerdictState::Warning || data == VerdictState::Bad)
         return NotWell;
     const bool allReachable
@@ -53,15 +53,17 @@ int printReplication(const ClusterProfile &profile, bool json)
 {
     OneCluster cluster(withoutBmcs(profile));
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [&] {
+        loadStoredIncidents(cluster.session());
+        const Verdict data = cluster.session().monitor().view().health.data;
         const SnapshotPtr snapshot = cluster.session().store().current();
         const QList<IncidentRecord> incidents = recordedIncidentsOf(profile.name);
         const IncidentRecord *failover = lastReplicaFailover(incidents);
         const QDateTime now = QDateTime::currentDateTimeUtc();
         if (json)
-            writeToTerminal(stdout, replicationDocument(*snapshot, failover, now));
+            writeToTerminal(stdout, replicationDocument(*snapshot, data, failover, now));
         else
-            printToStdout(replicationText(*snapshot, failover, now));
-        QCoreApplication::exit(replicationExitCode(*snapshot));
+            printToStdout(replicationText(*snapshot, data, failover, now));
+        QCoreApplication::exit(replicationExitCode(*snapshot, data.state));
     });
     return QCoreApplication::exec();
 }

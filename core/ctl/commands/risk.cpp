@@ -2,10 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/risk.h"
 
+#include "core/base/username.h"
 #include "core/config/profilefile.h"
 #include "core/ctl/commandline.h"
+#include "core/ctl/commands/incidentsources.h"
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
+#include "core/ctl/storedincidents.h"
+#include "core/incidents/acceptances.h"
 #include "core/model/prediction/designrisks.h"
 
 namespace Ctl
@@ -35,30 +39,36 @@ int runRisk(const CommandLine &line)
         return wrongUsage(Message::tr("unknown risk %1; expected one of: %2",
                                       {id, known.join(QStringLiteral(", "))}),
                           "risk");
-    profile.acceptedRisks.removeAll(id);
-    if (accept)
-        profile.acceptedRisks << id;
-    if (const Expected<void> saved = saveProfile(profile, profileFileOf(arguments.at(0))); !saved)
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const Acceptance acceptance{.problem = problemIdOfRisk(id),
+                                .at = now,
+                                .author = userName(),
+                                .reason = QStringLiteral("binomectl risk")};
+    if (const Expected<void> saved
+        = storeDecisions(profile.name, {accept ? acceptance : revokedAcceptance(acceptance, now)});
+        !saved)
         return ended(NotWell, saved.error().what);
     printMessage(accept ? Message::tr("Risk %1 is accepted.", {id})
                         : Message::tr("Risk %1 is open.", {id}));
+    exchangeWithWatcher(profile); // a failure is reported, and the next exchange catches up
     return Done;
 }
 } // namespace
 
 Subcommand riskSubcommand()
 {
-    return {
-        .name = "risk",
-        .run = runRisk,
-        .summary = QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
-        .manual = "binomectl",
-        .forms = {{"CLUSTER accept ID",
-                   QT_TRANSLATE_NOOP(
-                       "Core", "Keep the risk listed, but leave it out of the Failover verdict.")},
-                  {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "Count the risk again.")}},
-        .notes = QT_TRANSLATE_NOOP(
-            "Core", "The status command shows the ID of each risk. Only the profile is changed."),
-        .example = "risk production reopen ID"};
+    return {.name = "risk",
+            .run = runRisk,
+            .summary = QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
+            .manual = "binomectl",
+            .forms
+            = {{"CLUSTER accept ID",
+                QT_TRANSLATE_NOOP(
+                    "Core", "Keep the risk listed, but leave it out of the Failover verdict.")},
+               {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "Count the risk again.")}},
+            .notes = QT_TRANSLATE_NOOP("Core",
+                                       "The status command shows the ID of each risk. The problems "
+                                       "command can also record a reason."),
+            .example = "risk production reopen ID"};
 }
 } // namespace Ctl

@@ -41,13 +41,13 @@ bool isConnected(const Machine &machine)
 
 // A known problem takes precedence over an unreachable machine. A cluster with an unreachable
 // machine is not healthy either.
-ExitCode exitCodeOf(const ClusterSnapshot &snapshot)
+ExitCode exitCodeOf(const ClusterView &view)
 {
-    const Health health = healthOf(snapshot);
+    const Health &health = view.health;
     const auto wrong = [](const Verdict &verdict) {
         return verdict.state == VerdictState::Bad || verdict.state == VerdictState::Warning;
     };
-    const auto &machines = snapshot.machines;
+    const auto &machines = view.snapshot->machines;
     const bool anyConnected = std::any_of(machines.cbegin(), machines.cend(), isConnected);
     if (anyConnected && (wrong(health.service) || wrong(health.data)))
         return NotWell;
@@ -79,7 +79,7 @@ public:
         connect(&monitor, &ClusterMonitor::changed, this,
                 [this, &monitor](const QList<Event> &events) {
                     if (m_complete)
-                        printChange(*monitor.view().snapshot, events);
+                        printChange(monitor.view().health, events);
                 });
     }
 
@@ -89,12 +89,11 @@ private:
         m_complete = true;
         printCurrentStatus();
         if (!m_watch)
-            QCoreApplication::exit(exitCodeOf(*m_cluster.session().store().current()));
+            QCoreApplication::exit(exitCodeOf(m_cluster.session().monitor().view()));
     }
 
-    void printChange(const ClusterSnapshot &snapshot, const QList<Event> &events)
+    void printChange(const Health &health, const QList<Event> &events)
     {
-        const Health health = healthOf(snapshot);
         if (!events.isEmpty() || !(health == m_lastPrinted))
             printCurrentStatus();
     }
@@ -102,15 +101,16 @@ private:
     void printCurrentStatus()
     {
         SnapshotStore &store = m_cluster.session().store();
-        m_lastPrinted = healthOf(*store.current());
         const Problems problems = loadClusterProblems(m_cluster.session());
+        m_lastPrinted = m_cluster.session().monitor().view().health;
         const QDateTime now = QDateTime::currentDateTimeUtc();
         if (!m_json && !m_watch) {
-            printToStdout(withClusterName(statusText(store, problems, now, m_verbosity), m_name));
+            printToStdout(
+                withClusterName(statusText(*store.current(), m_lastPrinted, m_verbosity), m_name));
             return;
         }
         const auto layout = m_watch ? JsonWriter::Layout::OneLine : JsonWriter::Layout::Indented;
-        const QByteArray text = statusDocument(store, problems, now, layout);
+        const QByteArray text = statusDocument(store, m_lastPrinted, problems, now, layout);
         Core::writeToTerminal(stdout, text);
         std::fflush(stdout); // show each line immediately
     }

@@ -202,10 +202,9 @@ void writeReplicaFailover(JsonWriter &json, const IncidentRecord *failover)
 }
 } // namespace
 
-QString replicationText(const ClusterSnapshot &snapshot, const IncidentRecord *failover,
-                        const QDateTime &now)
+QString replicationText(const ClusterSnapshot &snapshot, const Verdict &data,
+                        const IncidentRecord *failover, const QDateTime &now)
 {
-    const Verdict data = healthOf(snapshot).data;
     QString text = rendered(data.headline) + u'\n' + poolsSection(snapshot)
         + poolDisksSection(snapshot) + jobsSection(snapshot, now) + volumesSection(snapshot, now)
         + unreplicatedSection(snapshot);
@@ -215,8 +214,8 @@ QString replicationText(const ClusterSnapshot &snapshot, const IncidentRecord *f
     return text;
 }
 
-QByteArray replicationDocument(const ClusterSnapshot &snapshot, const IncidentRecord *failover,
-                               const QDateTime &now)
+QByteArray replicationDocument(const ClusterSnapshot &snapshot, const Verdict &data,
+                               const IncidentRecord *failover, const QDateTime &now)
 {
     const QList<PoolStatus> pools = poolsOf(snapshot);
     const QList<JobStatus> jobs = jobStatusesOf(snapshot);
@@ -228,7 +227,7 @@ QByteArray replicationDocument(const ClusterSnapshot &snapshot, const IncidentRe
         {{"format", "replication"},
          {"cluster", orNull(snapshot.clusterName)},
          {"at", now},
-         {"verdict", stateKeyword(verdictWords, healthOf(snapshot).data.state)},
+         {"verdict", stateKeyword(verdictWords, data.state)},
          {"pools", listOf(pools, writePoolStatus)},
          {"jobs", listOf(jobs, writeJob)},
          {"unreplicated", listOf(unreplicated, writeUnreplicatedGuest)},

@@ -8,6 +8,7 @@
 #include "core/ctl/output/statusfacts.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/jobs.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/nextfailure.h"
@@ -236,11 +237,10 @@ void writeUrgentProblem(JsonWriter &json, const Problem &problem)
 }
 } // namespace
 
-QByteArray statusDocument(const SnapshotStore &store, const Problems &problems, const QDateTime &at,
-                          JsonWriter::Layout layout)
+QByteArray statusDocument(const SnapshotStore &store, const Health &health,
+                          const Problems &problems, const QDateTime &at, JsonWriter::Layout layout)
 {
     const ClusterSnapshot &snapshot = *store.current();
-    const Health health = healthOf(snapshot, store.ages());
     // Passes the store to each writer, for the additional data that it holds.
     const auto withStore = [&store](auto write) {
         return [&store, write](JsonWriter &to, const auto &item) { write(to, item, store); };
@@ -260,7 +260,7 @@ QByteArray statusDocument(const SnapshotStore &store, const Problems &problems, 
          {"services", [&](JsonWriter &to) { writeServices(to, store); }},
          {"resources", [&](JsonWriter &to) { writeResources(to, snapshot); }},
          {"vms", [&](JsonWriter &to) { writeGuests(to, store, at); }},
-         {"findings", listOf(health.findings, writeFinding)}});
+         {"findings", listOf(statusFindingsOf(health, snapshot), writeFinding)}});
     return json.document();
 }
 } // namespace Ctl

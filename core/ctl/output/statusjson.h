@@ -10,9 +10,10 @@
 namespace Ctl
 {
 // The document of `binomectl status --json`. The keys are a public interface, see
-// binomectl-status(1): add, never rename.
-QByteArray statusDocument(const Core::SnapshotStore &store, const Core::Problems &problems,
-                          const QDateTime &at, JsonWriter::Layout layout);
+// binomectl-status(1): add, never rename. `problems` are those of `health`, with their ages.
+QByteArray statusDocument(const Core::SnapshotStore &store, const Core::Health &health,
+                          const Core::Problems &problems, const QDateTime &at,
+                          JsonWriter::Layout layout);
 
 inline constexpr std::array verdictWords{"unknown", "ok", "warning", "bad"};
 inline constexpr std::array powerWords{"unknown", "off", "on", "cycling"};

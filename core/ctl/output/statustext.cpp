@@ -6,6 +6,8 @@
 #include "core/ctl/output/texttable.h"
 #include "core/model/health/health.h"
 #include "core/model/health/jobs.h"
+#include "core/model/health/problemrows.h"
+#include "core/model/health/statusfindings.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/nextfailure.h"
@@ -199,7 +201,8 @@ QString adviceCountText(const Problems &problems)
 {
     qint64 advice = 0;
     qint64 accepted = 0;
-    for (const Problem &problem : problems) {
+    for (const ProblemRow &row : problemRowsOf(problems)) {
+        const Problem &problem = row.members.first();
         if (problem.acceptance)
             ++accepted;
         else if (problem.isAdvice())
@@ -233,11 +236,9 @@ QString powerText(PowerState state)
                                    : rendered(Message::tr("power unknown"));
 }
 
-QString statusText(const SnapshotStore &store, const Problems &problems, const QDateTime &at,
-                   Verbosity verbosity)
+QString statusText(const ClusterSnapshot &snapshot, const Health &health, Verbosity verbosity)
 {
-    const ClusterSnapshot &snapshot = *store.current();
-    const Health health = healthWithContext({.age = store.ages(), .now = at}, snapshot);
+    const Problems &problems = health.problems;
     QList<QStringList> machines;
     for (const Machine &machine : snapshot.machines)
         machines << machineRow(machine, snapshot);
@@ -254,8 +255,9 @@ QString statusText(const SnapshotStore &store, const Problems &problems, const Q
     if (verbosity == Verbosity::Normal)
         return text + adviceCountText(problems);
     text += failuresText(health, snapshot) + risksText(health);
-    for (const Finding &finding : health.findings)
-        text += (&finding == &health.findings.first() ? QStringLiteral("\n") : QString())
+    const QList<Finding> findings = statusFindingsOf(health, snapshot);
+    for (const Finding &finding : findings)
+        text += (&finding == &findings.first() ? QStringLiteral("\n") : QString())
             + QStringLiteral("- ") + findingText(finding) + u'\n';
     return text;
 }

@@ -4,13 +4,14 @@
 
 #include "core/collect/snapshotstore.h"
 #include "core/ctl/output/verbosity.h"
+#include "core/model/health/health.h"
 #include "core/model/health/problem.h"
 
 namespace Ctl
 {
 // The verdicts, the machines, the guests and the open problems. Verbose adds the other problems,
 // the failure scenarios, the design risks and the check results.
-QString statusText(const Core::SnapshotStore &store, const Core::Problems &problems,
-                   const QDateTime &at, Verbosity verbosity);
+QString statusText(const Core::ClusterSnapshot &snapshot, const Core::Health &health,
+                   Verbosity verbosity);
 QString powerText(Core::PowerState state); // "power on"
 } // namespace Ctl

@@ -255,10 +255,11 @@ private slots:
     void aDesignRiskCanBeAcceptedAndReopened()
     {
         Desk desk(Sample::proven());
-        connect(&desk.page, &FailoverPage::acceptedRisksChanged, this,
-                [&desk](const QStringList &ids) {
+        connect(&desk.page, &FailoverPage::riskDecisionRequested, this,
+                [&desk](const QString &risk) {
                     Core::ClusterSnapshot next = *desk.source.snapshot();
-                    next.acceptedRisks = ids;
+                    if (!next.acceptedRisks.removeOne(risk))
+                        next.acceptedRisks << risk;
                     desk.source.publish(next);
                 });
         desk.fix(u"Accept this"_s)->click();

@@ -7,6 +7,7 @@
 #include "core/incidents/incidentstore.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/model/health/health.h"
+#include "core/model/health/statusfindings.h"
 #include "core/monitor/clustermonitor.h"
 #include "gui/window/welcomepage.h"
 #include "tests/testmain.h"
@@ -77,8 +78,9 @@ private slots:
             for (const Core::GuestView &guest : Core::guestsOf(now))
                 moved = moved || guest.movingTo == n2;
             emptied = emptied
-                || std::any_of(health.findings.cbegin(), health.findings.cend(),
-                               [](const auto &one) { return one.id == u"pacemaker.maintenance"; });
+                || std::ranges::any_of(Core::statusFindingsOf(health, now), [](const auto &one) {
+                          return one.id == u"pacemaker.maintenance";
+                      });
             alone = alone
                 || (!incident && health.service.state == Core::VerdictState::Ok
                     && health.nextFailure.state == Core::VerdictState::Warning && emptied);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/lint.h"
 #include "core/incidents/incidentstore.h"
+#include "core/model/health/problemtypes.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/plan/plan.h"
 #include "gui/actions/actionsheet.h"
@@ -123,7 +124,7 @@ private slots:
         for (const QString &node : {u"node1"_s, u"node2"_s, u"node1"_s})
             problem.evidence << Core::EvidenceRef{Core::NodeName(node), Core::ProbeId(u"drbd"_s)};
         ProblemDetails details(theme);
-        details.show({problem}, source, {});
+        details.show({.members = {problem}}, source, {});
         const QString quoted = details.findChild<QPlainTextEdit *>()->toPlainText();
         QCOMPARE(quoted.count(u"[node1] "_s), 1);
         QCOMPARE(quoted.count(u"[node2] "_s), 1);
@@ -229,11 +230,28 @@ private slots:
     {
         const Theme theme;
         ProblemList list(theme, nullptr);
-        list.setProblems({Core::Problem{.title = Core::message("master_wins is not set"),
-                                        .specificCode = u"configuration.warning"_s}},
-                         {});
+        list.setRows(
+            Core::problemRowsOf({Core::Problem{.title = Core::message("master_wins is not set"),
+                                               .specificCode = u"configuration.warning"_s}}),
+            {});
         QCOMPARE(list.topLevelItem(1)->text(ProblemList::Description),
                  u"Configuration: master_wins is not set"_s);
+    }
+
+    void aRowIsAcceptedAsAWhole()
+    {
+        ProblemsDesk desk(SampleCluster::healthy());
+        desk.source.monitor().setSetupProblems(
+            {Core::makeProblem(u"C23"_s, u"r8"_s, {}), Core::makeProblem(u"C23"_s, u"r9"_s, {})});
+        desk.selectProblem(u"C23:r9"_s);
+        QVERIFY2(desk.details().contains(u"cause:boot-wait"), qPrintable(desk.details()));
+        desk.button(u"acceptProblem"_s).click();
+        auto *dialog = desk.page.findChild<AcceptDialog *>();
+        dialog->findChild<QLineEdit *>()->setText(u"we have consoles"_s);
+        dialog->accept();
+        const QList<Core::Acceptance> stored = desk.source.monitor().incidents().acceptances();
+        for (const QString &id : {u"C23:r8"_s, u"C23:r9"_s})
+            QCOMPARE(std::ranges::count(stored, id, &Core::Acceptance::problem), 1);
     }
 
     void cancellingAcceptsNothing()

@@ -41,7 +41,9 @@ private slots:
         const IncidentRecord failover = failoverOnReplica();
         QStringList lines;
         for (const QString &line :
-             Ctl::replicationText(withFailingReplication(), &failover, PvePair::at()).split(u'\n'))
+             Ctl::replicationText(withFailingReplication(), healthOf(withFailingReplication()).data,
+                                  &failover, PvePair::at())
+                 .split(u'\n'))
             lines << line.simplified();
         QCOMPARE(lines.first(), u"Replication failed: 101"_s);
         QVERIFY(lines.contains(u"pve2 tank Healthy 40 % 600 GiB"));
@@ -53,8 +55,9 @@ private slots:
     void theJsonHasValuesForScripts()
     {
         const IncidentRecord failover = failoverOnReplica();
-        const QJsonDocument json = QJsonDocument::fromJson(
-            Ctl::replicationDocument(withFailingReplication(), &failover, PvePair::at()));
+        const QJsonDocument json = QJsonDocument::fromJson(Ctl::replicationDocument(
+            withFailingReplication(), healthOf(withFailingReplication()).data, &failover,
+            PvePair::at()));
         QCOMPARE(json[u"verdict"], u"warning"_s);
         QCOMPARE(json[u"pools"][0][u"state"], u"nearly-full"_s);
         QCOMPARE(json[u"pools"][0][u"freeBytes"].toInteger(), 50 * ZfsPair::gibibyte);
@@ -82,8 +85,8 @@ private slots:
     {
         ClusterSnapshot cluster = ZfsPair().snapshot();
         cluster.machines[pve2].contact.state = ContactState::Lost;
-        const QJsonDocument json
-            = QJsonDocument::fromJson(Ctl::replicationDocument(cluster, nullptr, PvePair::at()));
+        const QJsonDocument json = QJsonDocument::fromJson(
+            Ctl::replicationDocument(cluster, healthOf(cluster).data, nullptr, PvePair::at()));
         QCOMPARE(json[u"pools"][1][u"state"], u"unknown"_s);
         QVERIFY(json[u"pools"][1][u"freeBytes"].isNull());
         QVERIFY(json[u"jobs"][0][u"running"].isNull());

@@ -29,13 +29,11 @@ private slots:
 private:
     QJsonObject document() const
     {
-        return QJsonDocument::fromJson(
-                   Ctl::statusDocument(
-                       *m_store,
-                       healthWithContext({.age = m_store->ages(), .now = PvePair::at()},
-                                         *m_store->current())
-                           .problems,
-                       PvePair::at(), Ctl::JsonWriter::Layout::Indented))
+        const Health health = healthWithContext({.age = m_store->ages(), .now = PvePair::at()},
+                                                *m_store->current());
+        return QJsonDocument::fromJson(Ctl::statusDocument(*m_store, health, health.problems,
+                                                           PvePair::at(),
+                                                           Ctl::JsonWriter::Layout::Indented))
             .object();
     }
     FakeClock m_clock;
@@ -64,7 +62,8 @@ void TstStatusOutput::disarmedHaShowsItsStartTime()
             sinceTimestamps << finding[u"since"_s].toString();
     }
     QCOMPARE(sinceTimestamps, QStringList{u"1970-01-01T01:23:20Z"_s});
-    QVERIFY(Ctl::statusText(*m_store, {}, PvePair::at(), Ctl::Verbosity::Verbose)
+    QVERIFY(Ctl::statusText(*m_store->current(), healthOf(*m_store->current(), m_store->ages()),
+                            Ctl::Verbosity::Verbose)
                 .contains(u"until it is armed again (since "_s));
 }
 
@@ -87,11 +86,12 @@ void TstStatusOutput::onlyOpenCausesAreListed()
         {.title = message("a known fault"), .acceptance = Acceptance()},
         {.kind = ProblemKind::NoBackupJob, .state = VerdictState::Ok, .title = message("a hint")}};
     const QString brief
-        = Ctl::statusText(*m_store, problems, PvePair::at(), Ctl::Verbosity::Normal);
+        = Ctl::statusText(*m_store->current(), {.problems = problems}, Ctl::Verbosity::Normal);
     QVERIFY2(brief.endsWith(
                  u"\n\nwarning  the cause\nAdvice: 1; accepted problems: 1 (see --verbose)\n"),
              qPrintable(brief));
-    const QString all = Ctl::statusText(*m_store, problems, PvePair::at(), Ctl::Verbosity::Verbose);
+    const QString all
+        = Ctl::statusText(*m_store->current(), {.problems = problems}, Ctl::Verbosity::Verbose);
     for (const Problem &problem : problems)
         QVERIFY(all.contains(rendered(problem.title)));
 }

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/problems.h"
+#include "core/ctl/output/checkreport.h"
+#include "core/ctl/output/statustext.h"
+#include "core/model/health/problemtypes.h"
+#include "core/watch/clustermetrics.h"
+#include "tests/testmain.h"
+#include "tests/unit/incidents/trackedcluster.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+class TstProblemViews : public QObject
+{
+    Q_OBJECT
+private slots:
+    void everyViewShowsTheSameProblem_data()
+    {
+        QTest::addColumn<QString>("code");
+        for (const ProblemType &type : problemTypes())
+            QTest::newRow(type.code) << QString::fromLatin1(type.code);
+    }
+
+    void everyViewShowsTheSameProblem()
+    {
+        QFETCH(const QString, code);
+        static const ClusterSnapshot snapshot = Sample::proven();
+        static const HealthAssessment assessment(snapshot);
+        const Problem problem = makeProblem(code, u"node2"_s, message("the fault"));
+        const Health health = assessment.health(
+            snapshot,
+            {.age = [](const EvidenceRef &) { return std::chrono::milliseconds(0); },
+             .remembered = {problem}});
+        const QString title = rendered(problem.title);
+        QVERIFY(Ctl::problemsText(health.problems).contains(problem.id()));
+        QCOMPARE(Ctl::statusText(snapshot, health, Ctl::Verbosity::Normal).contains(title),
+                 !problem.isAdvice());
+        Watch::MetricSet metrics;
+        Watch::addProblemMetrics(metrics, u"duo"_s, {{problem}}, {});
+        QVERIFY(metrics.text().contains(code.toUtf8())
+                && metrics.text().contains(severityWord(problem.state).toUtf8()));
+        // `check` takes the contact with each machine from the snapshot.
+        const bool isAboutContact = code.endsWith(u".unreachable") || code == u"node.silent";
+        QCOMPARE(Ctl::nagiosText(Ctl::checkItems(snapshot, health)).contains(title),
+                 !problem.isAdvice() && !isAboutContact);
+    }
+};
+
+BINOME_TEST(TstProblemViews)
+#include "tst_problemviews.moc"
