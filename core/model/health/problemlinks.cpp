@@ -122,6 +122,12 @@ bool followsFromGuest(const Problem &cause, const Problem &effect)
     return effect.guest == cause.guest && isAnyOf(effect, {GuestCannotFailOver, Check});
 }
 
+bool followsFromDownLink(const Problem &link, const Problem &effect)
+{
+    return effect.kind == ProblemKind::Replica && isCheck(link, {"corosync.link"_L1})
+        && namesEndOfLink(effect.consequence, link.consequence);
+}
+
 bool followsFromNetworkLoss(const Problem &loss, const Problem &effect)
 {
     return lacksFactFrom(loss.node, effect) || isLostFailover(effect)
@@ -168,8 +174,7 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case NewerWrites:
         return effect.guest == cause.guest && isAnyOf(effect, {Replica, GuestCannotFailOver});
     case Check:
-        return effect.kind == Replica && isCheck(cause, {"corosync.link"_L1})
-            && namesEndOfLink(effect.consequence, cause.consequence);
+        return followsFromDownLink(cause, effect);
     case Pool:
         return followsFromPool(cause, effect);
     case RunsTwice:
