@@ -58,7 +58,7 @@ private slots:
                     .contains(u"data from before the failover"));
     }
 
-    void anIncidentOpensWhileTheOldNodeIsDown()
+    void theIncidentOfTheLostNodeGivesTheCommand()
     {
         ZfsPair pair;
         pair.pve.dead = pve1;
@@ -75,8 +75,8 @@ private slots:
         }
         const QList<IncidentRecord> records = monitor.incidents().records();
         const IncidentRecord *record
-            = firstWith(records, &IncidentRecord::problems, QStringList{newerWritesId});
-        QVERIFY(record);
+            = firstWith(records, &IncidentRecord::type, IncidentType::NodeFailure);
+        QVERIFY(record && record->problems.contains(newerWritesId));
         QVERIFY(logText(record->nextStep).endsWith(pauseOfJob));
     }
 
