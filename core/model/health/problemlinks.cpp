@@ -149,7 +149,7 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case NodeUnreachable:
         return lacksFactFrom(cause.node, effect)
             || (isAboutVotes(effect) && effect.node == cause.node);
-    case ClusterStopped: // ZFS replication goes on while the guests are stopped
+    case ClusterStopped: // ZFS replication continues while the guests are stopped
         if (isAnyOf(effect, {Replica, NoHaGuest}))
             return effect.kind == NoHaGuest;
         [[fallthrough]];

@@ -8,7 +8,7 @@
 namespace Core
 {
 // What DRBD 9 and LINSTOR require of the remaining node. Each function returns nullopt if nothing
-// stands in the way.
+// blocks the failover.
 
 // DRBD 9 refuses to write without its own quorum, whatever the cluster decides.
 std::optional<GuestFate> drbdQuorumObstacle(const Machine &node, const DrbdResource &side,
