@@ -22,11 +22,20 @@ struct RaidArray {
     friend bool operator==(const RaidArray &, const RaidArray &) = default;
 };
 
-// The storage of a node outside ZFS, DRBD and LVM.
+// An active LVM thin pool. Both figures are 0 below 90, so that the fact rarely changes.
+struct ThinPoolUsage {
+    QString path; // "GROUP/POOL"
+    int dataPercent = 0;
+    int metadataPercent = 0;
+    friend bool operator==(const ThinPoolUsage &, const ThinPoolUsage &) = default;
+};
+
+// The storage of a node outside ZFS and DRBD.
 struct NodeStorage {
     QList<SystemVolume> volumes;
     QList<RaidArray> arrays;
     QString linstorPlugin = {}; // the version of linstor-proxmox; empty if unknown
+    QList<ThinPoolUsage> thinPools = {};
     friend bool operator==(const NodeStorage &, const NodeStorage &) = default;
 };
 } // namespace Core
