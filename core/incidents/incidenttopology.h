@@ -16,6 +16,7 @@ struct TopologyItem {
     Tone tone = Tone::Unknown;
     Message state = {};
     QString node = {}; // where a guest runs; empty if it does not, or if that is unknown
+    bool isOutsideHa = false; // only for a guest; false in older records
     friend bool operator==(const TopologyItem &, const TopologyItem &) = default;
 };
 
