@@ -21199,10 +21199,6 @@
         <translation>Abandonner l’opération «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
-        <source>A repair cannot be abandoned, because its record keeps guests from starting on old data. Finish it instead</source>
-        <translation>Une réparation ne peut pas être abandonnée, car son suivi empêche les VM de démarrer sur des données périmées. Terminez-la</translation>
-    </message>
-    <message>
         <source>%1 may be partly upgraded. Check its packages before it runs guests</source>
         <translation>%1 n’est peut-être que partiellement mis à jour. Vérifiez ses paquets avant de lui confier des VM</translation>
     </message>
@@ -22057,6 +22053,38 @@
     <message>
         <source>No DRBD tiebreaker for %1</source>
         <translation>Pas d’arbitre DRBD pour %1</translation>
+    </message>
+    <message>
+        <source>The repair has discarded nothing on %1</source>
+        <translation>La réparation n’a rien supprimé sur %1</translation>
+    </message>
+    <message>
+        <source>The changes on %1 may already be overwritten, and a resync that has started will continue. The data on %2 will not be verified</source>
+        <translation>Les modifications de %1 sont peut-être déjà écrasées, et une resynchronisation commencée se poursuivra. Les données de %2 ne seront pas vérifiées</translation>
+    </message>
+    <message>
+        <source>The copies saved on %1 stay listed until you restore or drop them</source>
+        <translation>Les copies de secours sur %1 restent affichées jusqu’à leur restauration ou leur abandon</translation>
+    </message>
+    <message>
+        <source>%1 will stay Secondary on %2</source>
+        <translation>%1 restera Secondary sur %2</translation>
+    </message>
+    <message>
+        <source>Guest %1 will stay stopped until you restore or drop its copy</source>
+        <translation>La VM %1 restera arrêtée jusqu’à la restauration ou l’abandon de sa copie</translation>
+    </message>
+    <message>
+        <source>Guest %1 will stay stopped until you start it. It last ran on %2</source>
+        <translation>La VM %1 restera arrêtée tant que vous ne la démarrez pas. Elle tournait en dernier sur %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. If the repair had advanced further there, it will be listed again when the node returns</source>
+        <translation>Impossible d’interroger %1. Si la réparation y était plus avancée, elle réapparaîtra à son retour</translation>
+    </message>
+    <message>
+        <source>Mark the repair as abandoned</source>
+        <translation>Marquer la réparation comme abandonnée</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 #include "core/action/run/jobrecord.h"
 #include "core/action/safety/defaultsafestates.h"
 #include "core/action/safety/safestate.h"
+#include "core/action/splitbrain/abandonrepair.h"
 #include "core/action/steps/preflight.h"
 #include "core/action/steps/testedstep.h"
 #include "core/model/facts/firstof.h"
@@ -165,9 +166,7 @@ ActionPlan planJobAbandonment(const QString &id, const ClusterSnapshot &snapshot
     if (!job)
         return plan;
     if (job->intent.kind == JobKind::Repair) {
-        block(plan, "job.repair",
-              Message::tr("A repair cannot be abandoned, because its record keeps guests from "
-                          "starting on old data. Finish it instead"));
+        addRepairAbandonment(plan, ResourceName(job->intent.subject), snapshot);
         return plan;
     }
     if (job->state == JobState::Unreadable)

@@ -151,7 +151,8 @@ void ProblemDetails::show(const Core::ProblemRow &row, const ClusterSource &sour
     m_accept->setText(m_isAccepted ? tr("Reopen") : tr("Accept…"));
     m_accept->setVisible(!source.replay());
     m_fix->setText(primaryProblemFix(fixableMemberOf(row)).text);
-    m_abandon->setVisible(problem.remedy == Core::Remedy::ResumeJob);
+    m_abandon->setVisible(problem.remedy == Core::Remedy::ResumeJob
+                          || problem.kind == Core::ProblemKind::RepairUnfinished);
     m_fix->setVisible(!m_fix->text().isEmpty());
 }
 } // namespace Gui

@@ -3,6 +3,7 @@
 #include "gui/window/problemlinks.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/health/jobproblems.h"
 #include "core/model/health/jobs.h"
 #include "core/stack/jobplans.h"
 #include "gui/actions/actionrecord.h"
@@ -26,7 +27,8 @@ void openJobRemedy(MainWindow &window, const Core::Problem &problem)
     if (!facts || (!resumes && problem.remedy != Core::Remedy::AbandonJob))
         return;
     const Core::Jobs jobs = Core::jobsOf(*facts->snapshot());
-    const Core::Job *job = Core::firstWith(jobs, &Core::Job::id, problem.subject);
+    const QString id = Core::stoppedJobIdOf(problem);
+    const Core::Job *job = Core::firstWith(jobs, &Core::Job::id, id);
     // A stage may need settings and passwords, which its page asks for.
     if (resumes && job
         && (job->intent.kind == Core::JobKind::Setup
@@ -36,9 +38,7 @@ void openJobRemedy(MainWindow &window, const Core::Problem &problem)
         return;
     }
     window.actionCenter().presentPlan(
-        cluster,
-        std::bind_front(resumes ? Core::planJobResumption : Core::planJobAbandonment,
-                        problem.subject));
+        cluster, std::bind_front(resumes ? Core::planJobResumption : Core::planJobAbandonment, id));
 }
 } // namespace
 

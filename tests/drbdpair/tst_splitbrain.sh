@@ -113,6 +113,23 @@ history_killed-restore()
     check_restored
 }
 
+history_abandoned()
+{
+    split_brain n2
+    behaviour "a repair that is killed after the discard can be abandoned, and its copy can still be restored"
+    : >"$world/last-output"
+    "$binomectl" split-brain "$world/profile.json" r1 --discard n2 --folder /var/lib/vz/dump --confirm n2 --yes --reason test \
+        --lang en >"$world/last-output" 2>&1 &
+    at_step 'Wait until both' kill -KILL $!
+    wait_for "$patience" act jobs abandon repair-r1 --confirm n2
+    wait_for "$patience" in_sync
+    ctl jobs
+    on n2 drbdadm primary r1 # an abandoned repair restores no role
+    check_repaired
+    act split-brain --restore "$guest" --force --confirm "$guest"
+    check_restored
+}
+
 history_cut-restore()
 {
     split_brain n2

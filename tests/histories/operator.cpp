@@ -5,6 +5,7 @@
 #include "core/action/splitbrain/dismissplans.h"
 #include "core/action/splitbrain/repairplan.h"
 #include "core/action/splitbrain/restoreplan.h"
+#include "core/stack/jobplans.h"
 
 #include <algorithm>
 
@@ -71,6 +72,13 @@ Outcome finish(History &history, const QString &resource)
     history.log(u"finish "_s + resource);
     return runRepair(history, {.resource = ResourceName(resource)},
                      {.kind = Choice::Kind::Finish, .resource = resource});
+}
+
+Outcome abandon(History &history, const QString &resource)
+{
+    history.log(u"abandon "_s + resource);
+    return history.act(planJobAbandonment(u"repair-"_s + resource, *history.snapshot()),
+                       {.kind = Choice::Kind::Abandon, .resource = resource});
 }
 
 Outcome restore(History &history, const SavedVersion &version)

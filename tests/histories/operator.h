@@ -21,6 +21,7 @@ struct RepairOptions {
 };
 Core::Outcome repair(History &history, const RepairOptions &request);
 Core::Outcome finish(History &history, const QString &resource);
+Core::Outcome abandon(History &history, const QString &resource);
 // Forces the restore unless it is recommended.
 Core::Outcome restore(History &history, const Core::SavedVersion &version);
 Core::Outcome drop(History &history, const Core::SavedVersion &version);

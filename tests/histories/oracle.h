@@ -27,6 +27,7 @@ struct Choice {
     enum class Kind : std::uint8_t {
         Repair,
         Finish,
+        Abandon,
         ListVolumes, // a repair that only makes a side Primary
         RecommendedRestore,
         ForcedRestore,

@@ -127,6 +127,12 @@ void RandomHistory::decide(const SavedVersion &version)
     restore(m_history, version);
 }
 
+bool RandomHistory::closeRepair(const QString &resource)
+{
+    const auto close = m_choice == Unfinished::Abandon ? abandon : finish;
+    return close(m_history, resource).kind == OutcomeKind::Done;
+}
+
 void RandomHistory::runRandomAction()
 {
     const SnapshotPtr now = m_history.snapshot();
@@ -138,7 +144,7 @@ void RandomHistory::runRandomAction()
     for (const QString &resource : {first, first == u"r1" ? u"r2"_s : u"r1"_s}) {
         const bool split = hasSplitBrain(resource, *now);
         if (isUnfinished(resource, *now) && (!split || m_dice.chance(60))) {
-            finish(m_history, resource);
+            closeRepair(resource);
             return;
         }
         if (split)
@@ -149,8 +155,7 @@ void RandomHistory::runRandomAction()
 
 void RandomHistory::settleResource(const QString &resource)
 {
-    if (isUnfinished(resource, *m_history.snapshot())
-        && finish(m_history, resource).kind == OutcomeKind::Done)
+    if (isUnfinished(resource, *m_history.snapshot()) && closeRepair(resource))
         return;
     const Lab::Resource &state = *m_history.world().resource(resource.toStdString());
     if (hasSplitBrain(resource, *m_history.snapshot())) {

@@ -16,7 +16,12 @@ namespace Histories
 class RandomHistory
 {
 public:
-    explicit RandomHistory(quint64 seed) : m_dice(seed), m_history(seed) { }
+    enum class Unfinished : quint8 { Finish, Abandon }; // the operator's choice for such a repair
+
+    explicit RandomHistory(quint64 seed, Unfinished choice = Unfinished::Finish)
+        : m_dice(seed), m_history(seed), m_choice(choice)
+    {
+    }
 
     // Returns the violations that the oracle found, or an error if the operator could not finish.
     // Returns an empty string if the history passes.
@@ -32,6 +37,7 @@ private:
     void demoteRandomSide();
     void planDisturbance();
     void runRandomAction();
+    bool closeRepair(const QString &resource);
     void repairWithRandomOptions(const QString &resource);
     void decide(const Core::SavedVersion &version);
     void settleResource(const QString &resource);
@@ -39,5 +45,6 @@ private:
 
     Dice m_dice;
     History m_history;
+    Unfinished m_choice;
 };
 } // namespace Histories

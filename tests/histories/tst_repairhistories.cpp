@@ -19,6 +19,7 @@ class TstRepairHistories : public QObject
     Q_OBJECT
 private slots:
     void noDataIsLostWithoutConfirmation();
+    void abandonedRepairsLoseNoData();
     void anOldRepairDoesNotRestartAGuestThatHasMoved();
     void aRestoreThatWasNotReplicatedStartsNoGuestOnThePeer();
     void rareRegressionSeedsLoseNoData_data();
@@ -59,6 +60,26 @@ void TstRepairHistories::noDataIsLostWithoutConfirmation()
     // Without this check, histories in which every plan is blocked would pass.
     QVERIFY(count < usualCount
             || (done[Repair] > count / 2 && done[RecommendedRestore] > count / 8));
+}
+
+void TstRepairHistories::abandonedRepairsLoseNoData()
+{
+    const int wanted = qEnvironmentVariableIntValue("BINOME_HISTORIES");
+    const quint64 first = std::max(qEnvironmentVariable("BINOME_HISTORY").toULongLong(), 1ULL);
+    int abandoned = 0;
+    int failed = 0;
+    for (quint64 seed = first; seed < first + quint64(wanted > 0 ? wanted : 10); ++seed) {
+        RandomHistory random(seed, RandomHistory::Unfinished::Abandon);
+        if (const QString faults = random.play(); !faults.isEmpty()) {
+            qWarning().noquote() << u"BINOME_HISTORY=%1: %2"_s.arg(seed).arg(faults);
+            if (++failed == 1)
+                qInfo().noquote() << random.history().logAsText();
+        }
+        abandoned += random.history().doneCount(Choice::Kind::Abandon);
+    }
+    qInfo("%d repairs were abandoned", abandoned);
+    QCOMPARE(failed, 0);
+    QVERIFY(abandoned > 0 || qEnvironmentVariableIsSet("BINOME_HISTORY"));
 }
 
 // In this history the guest runs on the other side of a second split before the repair is finished.

@@ -166,6 +166,15 @@ void applyJobs(Problems &problems, const ClusterSnapshot &snapshot)
     }
 }
 
+QString stoppedJobIdOf(const Problem &problem)
+{
+    if (problem.kind == ProblemKind::RepairUnfinished)
+        return JobIntent{JobKind::Repair, problem.subject}.jobId();
+    const bool isAboutJob
+        = problem.kind == ProblemKind::JobUnfinished || problem.kind == ProblemKind::JobUnreadable;
+    return isAboutJob ? problem.subject : QString();
+}
+
 Message unfinishedJobTitle(const Job &job)
 {
     switch (job.intent.kind) {

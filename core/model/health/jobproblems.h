@@ -13,6 +13,8 @@ void applyJobs(Problems &problems, const ClusterSnapshot &snapshot);
 
 // One problem for each reachable node whose jobs cannot be read; advice if the login lacks rights.
 Problems unknownJobProblems(const ClusterSnapshot &snapshot);
+// The id of the job that the problem is about. Empty unless it is unfinished or unreadable.
+QString stoppedJobIdOf(const Problem &problem);
 Message unfinishedJobTitle(const Job &job);
 Message resumeOrAbandonAdvice(const Job &job);
 } // namespace Core

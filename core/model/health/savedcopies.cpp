@@ -150,11 +150,16 @@ void addPart(QList<SavedVersion> &versions, const CopyPart &part)
 
 RepairRecords repairRecordsOf(const ClusterSnapshot &snapshot)
 {
+    // A repair that was abandoned without one node must not hide a stage that only that node
+    // stored.
+    const auto precedence = [](const RepairRecord &record) {
+        return std::pair(record.revision, record.stage != RepairStage::Finished);
+    };
     QMap<std::pair<ResourceName, int>, RepairRecord> current;
     for (const Machine &machine : snapshot.machines) {
         for (const RepairRecord &record : machine.repairRecords.value.value_or(RepairRecords())) {
             const auto known = current.constFind({record.resource, record.number});
-            if (known == current.cend() || known->revision < record.revision)
+            if (known == current.cend() || precedence(*known) < precedence(record))
                 current.insert({record.resource, record.number}, record);
         }
     }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/lint.h"
 #include "core/incidents/incidentstore.h"
+#include "core/model/health/jobproblems.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/problemtypes.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/plan/plan.h"
@@ -195,6 +197,24 @@ private slots:
         QCOMPARE(requested, (QList{Core::Remedy::ResumeJob, Core::Remedy::AbandonJob}));
         QVERIFY(desk.selectProblem(splitBrainId));
         QVERIFY(desk.button(u"abandonJob"_s).isHidden());
+    }
+
+    void anUnfinishedRepairCanBeAbandoned()
+    {
+        Core::ClusterSnapshot cluster = SampleCluster::provenSplit();
+        cluster.machines.first().repairRecords.value
+            = Core::RepairRecords{{.resource = Core::ResourceName(u"r1"_s), .number = 1}};
+        const ProblemsDesk desk(cluster);
+        QStringList jobs;
+        connect(&desk.page, &ProblemsPage::remedyRequested, this,
+                [&jobs](const Core::Problem &problem) {
+                    if (problem.remedy == Core::Remedy::AbandonJob)
+                        jobs << Core::stoppedJobIdOf(problem);
+                });
+        QVERIFY(desk.selectProblem(u"repair.unfinished:r1"_s));
+        QVERIFY(!desk.button(u"abandonJob"_s).isHidden());
+        desk.button(u"abandonJob"_s).click();
+        QCOMPARE(jobs, QStringList{Core::jobsOf(cluster).value(0).id()});
     }
 
     void aRunningRepairIsNotOfferedAgain()
