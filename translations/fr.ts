@@ -22086,6 +22086,14 @@
         <source>Mark the repair as abandoned</source>
         <translation>Marquer la réparation comme abandonnée</translation>
     </message>
+    <message>
+        <source>%1 % of its metadata space is used</source>
+        <translation>%1&#xa0;% de l’espace des métadonnées est occupé</translation>
+    </message>
+    <message>
+        <source>dmsetup does not report the free space of %1</source>
+        <translation>dmsetup n’indique pas l’espace libre de %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -6,12 +6,22 @@
 
 namespace Core
 {
+namespace
+{
+// LVM names the device GROUP-POOL or GROUP-POOL-tpool, and doubles the hyphens of both names.
+QString pathOfThinPoolDevice(QString device)
+{
+    QStringList names = device.replace(QLatin1StringView("--"), QLatin1StringView(" ")).split(u'-');
+    return names.replaceInStrings(u" ", u"-").mid(0, 2).join(u'/');
+}
+} // namespace
+
 Expected<NodeStorage> parseNodeStorage(QByteArrayView text)
 {
     return parsed([text] {
         NodeStorage storage;
         for (Lines lines(text); lines.nextNonBlank();) {
-            lines.limit(storage.volumes.size() + storage.arrays.size());
+            lines.limit(storage.volumes.size() + storage.arrays.size() + storage.thinPools.size());
             Cursor cursor = lines.cursor();
             if (cursor.skip("volume ")) {
                 storage.volumes << SystemVolume{.mountPoint = QString::fromUtf8(cursor.word()),
@@ -22,6 +32,11 @@ Expected<NodeStorage> parseNodeStorage(QByteArrayView text)
                 const QString name = QString::fromUtf8(cursor.word());
                 cursor.skipBlanks();
                 storage.arrays << RaidArray{name, QString::fromUtf8(cursor.word())};
+            } else if (cursor.skip("thin ")) {
+                storage.thinPools << ThinPoolUsage{
+                    .path = pathOfThinPoolDevice(QString::fromUtf8(cursor.word())),
+                    .dataPercent = cursor.readRequired<int>(),
+                    .metadataPercent = cursor.readRequired<int>()};
             } else if (cursor.skip("linstor ")) {
                 storage.linstorPlugin = QString::fromUtf8(cursor.word());
             } else {

@@ -19,7 +19,7 @@ create)
   [ ! -d /etc/pve ] || usermod --append --groups systemd-journal $user
   install -d -m 755 -o root -g root $home $home/.ssh $lib $lib/tools
   for tool in corosync-quorumtool corosync-cfgtool corosync-cmapctl corosync-qnetd-tool crm_mon crm_node \
-    corosync-qdevice-tool cibadmin stonith_admin drbdadm drbdsetup vgs pvs lvs iscsiadm dmesg; do
+    corosync-qdevice-tool cibadmin stonith_admin drbdadm drbdsetup vgs pvs lvs dmsetup iscsiadm dmesg; do
     if command -v $tool >/dev/null; then ln -sf ../binome-query $lib/tools/$tool; fi
   done
   ;;

@@ -2,11 +2,22 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Prints "volume MOUNT USED FREE rw|ro" for / and /var, "raid NAME MEMBERS" for each mdadm array, and
-# "linstor VERSION" if that plugin is installed. The figures are rounded, so that they rarely change.
+# Prints "volume MOUNT USED FREE rw|ro" for / and /var, "raid NAME MEMBERS" for each mdadm array,
+# "thin DEVICE DATA METADATA" for each active thin pool, and "linstor VERSION" if that plugin is installed.
+# The figures are rounded, so that they rarely change.
 # Inputs: root
 if [ -e "$root/usr/share/perl5/PVE/Storage/Custom/LINSTORPlugin.pm" ]; then
   dpkg-query -W -f 'linstor ${Version}\n' linstor-proxmox 2>/dev/null
+fi
+# Without --noflush, the kernel commits the pool's metadata first, and waits for its disk.
+if [ -d "$root/sys/module/dm_thin_pool" ]; then
+  dmsetup status --noflush --target thin-pool 2>/dev/null | awk '
+function used(blocks, count) {
+  split(blocks, count, "/")
+  percent = int(100 * count[1] / count[2])
+  return percent < 90 ? 0 : percent
+}
+$4 == "thin-pool" && $7 ~ /^[0-9]+\/[1-9]/ { print "thin " substr($1, 1, length($1) - 1) " " used($7) " " used($6) }'
 fi
 export root
 df -P -T -k "$root/" "$root/var" 2>/dev/null | awk '

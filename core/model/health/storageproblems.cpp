@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/storageproblems.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/problemtypes.h"
 
@@ -83,6 +84,52 @@ QStringList checkThinPools(StorageReport &report)
     return groups;
 }
 
+// Proxmox VE reports the data of its own pools under the name of their storage.
+bool isGroupOfPveStorage(const Machine &node, const QString &group)
+{
+    const GuestStorage *files = freshFact(node, node.guestStorage);
+    return files && node.pveUsage.value
+        && std::ranges::any_of(files->storages, [&](const Storage &storage) {
+               return storage.type == u"lvmthin" && storage.volumeGroup == group
+                   && node.pveUsage.value->activeStorages.contains(storage.id);
+           });
+}
+
+void checkThinPoolUsage(StorageReport &report, const QStringList &failedGroups)
+{
+    const Observed<NodeStorage> &fact = report.node.nodeStorage;
+    if (!fact.value)
+        return;
+    for (const ThinPoolUsage &pool : fact.value->thinPools) {
+        const QString group = pool.path.section(u'/', 0, 0);
+        if (failedGroups.contains(group))
+            continue;
+        if (pool.metadataPercent >= nearlyFullPercent)
+            report.add(
+                u"storage.nearlyFull"_s, pool.path,
+                Message::tr("%1 % of its metadata space is used", {qint64(pool.metadataPercent)}),
+                fact.evidence);
+        else if (pool.dataPercent >= nearlyFullPercent && !isGroupOfPveStorage(report.node, group))
+            report.add(u"storage.nearlyFull"_s, pool.path,
+                       Message::tr("%1 % of its space is used", {qint64(pool.dataPercent)}),
+                       fact.evidence);
+    }
+    QStringList unread;
+    for (const LogicalVolume &volume :
+         report.node.logicalVolumes.value.value_or(LogicalVolumes())) {
+        if (volume.attributes.startsWith(u't') && isActive(volume)
+            && !firstWith(fact.value->thinPools, &ThinPoolUsage::path, pathOf(volume))
+            && !failedGroups.contains(volume.group)
+            && !isGroupOfPveStorage(report.node, volume.group))
+            unread << pathOf(volume);
+    }
+    if (!unread.isEmpty() && !fact.error)
+        report.all << makeProblem(
+            u"storage.unchecked"_s, report.node.name.text(),
+            Message::tr("dmsetup does not report the free space of %1", {unread.join(u", ")}),
+            fact.evidence);
+}
+
 // ZFS pools have their own problems. Plain LVM reserves each volume in full, and is inactive on a
 // DRBD Secondary.
 void checkPveStorages(StorageReport &report, const QStringList &failedGroups)
@@ -122,7 +169,9 @@ Problems nodeStorageProblems(const ClusterSnapshot &snapshot)
             continue;
         StorageReport report{node};
         checkSystemStorage(report);
-        checkPveStorages(report, checkThinPools(report));
+        const QStringList failedGroups = checkThinPools(report);
+        checkThinPoolUsage(report, failedGroups);
+        checkPveStorages(report, failedGroups);
         problems << report.all;
     }
     return problems;

@@ -79,6 +79,7 @@ private slots:
     {
         const RestrictedMachine node;
         node.box.write(u"/proc/drbd"_s, "version: 9.2.0 (api:2)\n");
+        node.box.write(u"/sys/module/dm_thin_pool/refcnt"_s, "1\n");
         node.box.command(u"crm_simulate"_s, "exit 0");
         node.box.command(u"ipmitool"_s, "exit 0");
         node.box.command(u"pacemakerd"_s, "exit 0");
@@ -95,7 +96,7 @@ private slots:
         QCOMPARE(node.refusals(), QByteArray());
         for (const char *call :
              {"crm_mon --output", "stonith_admin --list peer", "lvs --no", "corosync-quorumtool -s",
-              "drbdadm get-gi r0", "drbdsetup status", "drbdadm dump"})
+              "drbdadm get-gi r0", "drbdsetup status", "drbdadm dump", "dmsetup status"})
             QVERIFY2(node.calls().contains(call), call);
     }
 
@@ -119,6 +120,8 @@ private slots:
                                   "corosync-cfgtool|-R",
                                   "dmesg|-C",
                                   "lvs|--config|x",
+                                  "dmsetup|remove_all",
+                                  "dmsetup|table|--showkeys",
                                   "iscsiadm|-m|session|-u",
                                   "./dmesg",
                                   "binome|probe|",

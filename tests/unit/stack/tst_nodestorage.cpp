@@ -70,6 +70,35 @@ private slots:
         QCOMPARE(pair.health().data.state, VerdictState::Bad);
     }
 
+    void aThinPoolIsReportedBeforeItIsFull_data()
+    {
+        QTest::addColumn<QByteArray>("status");
+        QTest::addColumn<QString>("problems");
+        const auto row = [](const char *name, const char *blocks, const QString &problems) {
+            QTest::newRow(name) << "vg--a-thin--1-tpool: 0 409600 thin-pool 1 " + QByteArray(blocks)
+                    + " - rw no_discard_passdown queue_if_no_space - 256"
+                                << problems;
+        };
+        row("half full", "110/1024 1600/3200", {});
+        row("data", "110/1024 3000/3200", u"storage.nearlyFull:vg-a/thin-1@pve1"_s);
+        row("metadata", "1000/1024 1600/3200", u"storage.nearlyFull:vg-a/thin-1@pve1"_s);
+        QTest::newRow("not allowed") << QByteArray() << u"storage.unchecked:pve1"_s;
+    }
+
+    void aThinPoolIsReportedBeforeItIsFull()
+    {
+        QFETCH(const QByteArray, status);
+        QFETCH(const QString, problems);
+        ProbedPair pair;
+        pair.snapshot
+            = ZfsPair::withOutput(pair.snapshot, pve1, "lvs", "  thin-1|vg-a|4000|twi-aotz--|7\n");
+        pair.box.command(u"df"_s, "echo Filesystem; echo /dev/md0 ext4 1 1 9000000 50% /");
+        pair.box.write(u"/sys/module/dm_thin_pool/refcnt"_s, "1\n");
+        pair.box.command(u"dmsetup"_s, status.isEmpty() ? "exit 1"_qba : "echo " + status);
+        pair.probe("node-storage");
+        QCOMPARE(pair.problems("storage."), problems);
+    }
+
     void everyProxmoxStorageIsChecked()
     {
         ProbedPair pair;
