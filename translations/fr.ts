@@ -22094,6 +22094,10 @@
         <source>dmsetup does not report the free space of %1</source>
         <translation>dmsetup n’indique pas l’espace libre de %1</translation>
     </message>
+    <message>
+        <source>Guests outside HA do not fail over: %1. Put those that must survive a node failure under HA.</source>
+        <translation>Les VM hors HA ne basculent pas&#xa0;: %1. Placez sous HA celles qui doivent survivre à la panne d’un nœud.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -59,6 +59,8 @@ QJsonArray topologyItemsToJson(const QList<TopologyItem> &items)
                            {u"state"_s, toJson(item.state)}};
         if (!item.node.isEmpty())
             object.insert(u"node"_s, item.node);
+        if (item.isOutsideHa)
+            object.insert(u"outsideHa"_s, true);
         array << object;
     }
     return array;
@@ -74,7 +76,8 @@ QList<TopologyItem> topologyItemsFromJson(const QJsonValue &array)
                               .tone
                               = known ? Tone(code - topologyToneCodes.begin()) : Tone::Unknown,
                               .state = messageFromJson(value[u"state"].toObject()),
-                              .node = value[u"node"].toString()};
+                              .node = value[u"node"].toString(),
+                              .isOutsideHa = value[u"outsideHa"].toBool()};
     }
     return items;
 }
@@ -91,7 +94,8 @@ IncidentTopology incidentTopologyOf(const ClusterView &view, const QDateTime &at
     for (const GuestView &guest : view.guests) {
         TopologyItem item{.name = longGuestName(guest.id, guest.name),
                           .tone = guestTone(guest),
-                          .state = topologyStateOf(guest)};
+                          .state = topologyStateOf(guest),
+                          .isOutsideHa = !guest.highlyAvailable};
         if (guest.hosts.isEmpty())
             topology.guests << item;
         for (const NodeName &host : guest.hosts) {

@@ -3,6 +3,7 @@
 #include "core/report/recommendations.h"
 
 #include "core/incidents/incidentguests.h"
+#include "core/incidents/incidentidentity.h"
 #include "core/report/keyfigures.h"
 
 #include <algorithm>
@@ -55,6 +56,23 @@ Message preventionAdviceFor(IncidentType type)
     }
     return {};
 }
+
+// The guests that nothing restarted, because HA did not manage them when their node was lost.
+QStringList downGuestsOutsideHa(const IncidentRecord &incident)
+{
+    QStringList guests;
+    if (incident.planned || familyOf(incident.type) != IncidentFamily::Membership)
+        return guests;
+    for (const IncidentOutage &outage : incident.outages) {
+        const auto isOutsideHa = [&outage](const TopologyItem &guest) {
+            return guest.isOutsideHa && guest.name.section(u' ', 0, 0) == outage.guest;
+        };
+        if (std::ranges::any_of(incident.before.guests, isOutsideHa)
+            && !guests.contains(outage.guest))
+            guests << outage.guest;
+    }
+    return guests;
+}
 } // namespace
 
 MessageList recommendationsFor(const IncidentRecord &incident)
@@ -80,6 +98,10 @@ MessageList recommendationsFor(const IncidentRecord &incident)
     if (incident.dataLoss == DataLoss::Some)
         advice << Message::tr("Check the affected guests’ data, and restore what is missing from a "
                               "backup.");
+    if (const QStringList unmanaged = downGuestsOutsideHa(incident); !unmanaged.isEmpty())
+        advice << Message::tr("Guests outside HA do not fail over: %1. Put those that must survive "
+                              "a node failure under HA.",
+                              {guestTitles(incident, unmanaged)});
     QStringList late;
     for (const IncidentOutage &outage : incident.outages) {
         if (overrunOf(outage) > notableOverrun && !late.contains(outage.guest))

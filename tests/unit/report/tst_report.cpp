@@ -211,6 +211,16 @@ private slots:
         QVERIFY(markdownOf(incident).contains(u"longer than predicted for 102 files"));
     }
 
+    void guestsThatStayedDownWithoutHaAreNamed()
+    {
+        IncidentRecord incident = IncidentSample::nodeFailure(night);
+        QVERIFY(!markdownOf(incident).contains(u"outside HA"));
+        incident.before.guests = {{.name = u"102 files"_s, .isOutsideHa = true},
+                                  {.name = u"1020 spared"_s, .isOutsideHa = true}};
+        incident.before = topologyFromJson(topologyToJson(incident.before));
+        QVERIFY(markdownOf(incident).contains(u"Guests outside HA do not fail over: 102 files."));
+    }
+
     void plannedWorkWithoutAnOutageNeedsNoChange()
     {
         QVERIFY(recommendationsFor(
