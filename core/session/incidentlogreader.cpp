@@ -34,6 +34,8 @@ constexpr auto logReadAfterConnecting = 500ms;
 constexpr auto logReadAfterIncident = 10s; // the cluster's reaction is logged by then
 constexpr auto logReadOverlap = 5min;
 constexpr auto logsSettleWithin = 150s;
+// Some faults, such as a kernel error, appear only in the logs.
+constexpr auto quietLogReadInterval = 5min;
 constexpr int quickLogRetries = 3;
 constexpr auto slowLogRetryAfter = 15min;
 
@@ -317,6 +319,8 @@ void IncidentLogReader::finish(const QList<IncidentRecord> &records)
         readAfter(m_failedReads * logReadAfterIncident);
     else if (mayBeTransient)
         readAfter(slowLogRetryAfter);
+    else if (m_following)
+        readAfter(quietLogReadInterval);
     for (const auto &[node, problem] : m_problems.asKeyValueRange()) {
         if (m_failedReads == quickLogRetries + 1 && m_connected.contains(node)) {
             qCWarning(lcStore).noquote() << logText(problem.what);

@@ -45,7 +45,8 @@ public:
     };
     explicit IncidentLogReader(Parts parts);
 
-    // Starts reading the logs whenever a node becomes reachable or a live incident changes.
+    // Starts reading the logs whenever a node becomes reachable or a live incident changes, and
+    // every few minutes.
     void follow();
     // Reads now, or after the read in progress. Emits finished() when done.
     void read();

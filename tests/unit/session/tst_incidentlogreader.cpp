@@ -31,6 +31,36 @@ public:
     std::optional<FenceDevice> profileBmc(const NodeName &) const override { return {}; }
     QFuture<Expected<void>> saveBundle(const QString &) override { return {}; }
 };
+
+// A connected node with empty logs.
+struct ReadNode {
+    ReadNode()
+    {
+        Machine machine;
+        machine.name = name;
+        machine.contact.state = ContactState::Connected;
+        snapshots.reset(u"pair"_s, {machine});
+        reach.roots.insert(name, folder.path());
+    }
+
+    const NodeName name{u"n1"_s};
+    Testing::FakeReach reach{QList<NodeName>{name}};
+    Testing::FakeClock clock;
+    SnapshotStore snapshots{clock};
+    AbsentMachineTools tools;
+    IncidentStore incidents;
+    const QTemporaryDir folder;
+    Journal auditLog{folder.filePath(u"journal.db"_s)};
+    IncidentLogReader reader{IncidentLogReader::Parts{.reach = reach,
+                                                      .tools = tools,
+                                                      .snapshots = snapshots,
+                                                      .incidents = incidents,
+                                                      .clock = clock,
+                                                      .auditLog = auditLog,
+                                                      .cluster = u"pair"_s,
+                                                      .settled = [] { return true; },
+                                                      .redactor = [] { return Redactor(); }}};
+};
 } // namespace
 
 class TstIncidentLogReader : public QObject
@@ -48,29 +78,28 @@ private slots:
         QVERIFY(!IncidentLogReader::needsAnotherReading(reboot, reboot.until.addSecs(600)));
     }
 
+    // A kernel error changes nothing that a poll would notice.
+    void theLogsOfAQuietClusterAreReadRegularly()
+    {
+        ReadNode node;
+        QSignalSpy finished(&node.reader, &IncidentLogReader::finished);
+        auto *next = node.reader.findChild<QTimer *>();
+        QVERIFY(next);
+        node.reader.follow();
+        for (int reading = 0; reading < 2; ++reading) {
+            next->start(0ms);
+            QVERIFY(finished.wait(60'000));
+            QVERIFY(finished.last().first().value<QList<Error>>().isEmpty());
+            QVERIFY(next->isActive());
+            QCOMPARE(next->intervalAsDuration(), 5min);
+        }
+    }
+
     void unreadLogsAreRetriedAndReportedOnce()
     {
-        Machine node;
-        node.name = NodeName(u"n1"_s);
-        node.contact.state = ContactState::Connected;
-        Testing::FakeReach reach(QList<NodeName>{node.name});
-        reach.transport(node.name)->setStreamLimit(0); // every command fails
-        Testing::FakeClock clock;
-        SnapshotStore snapshots(clock);
-        snapshots.reset(u"pair"_s, {node});
-        AbsentMachineTools tools;
-        IncidentStore incidents;
-        const QTemporaryDir folder;
-        Journal auditLog(folder.filePath(u"journal.db"_s));
-        IncidentLogReader reader(IncidentLogReader::Parts{.reach = reach,
-                                                          .tools = tools,
-                                                          .snapshots = snapshots,
-                                                          .incidents = incidents,
-                                                          .clock = clock,
-                                                          .auditLog = auditLog,
-                                                          .cluster = u"pair"_s,
-                                                          .settled = [] { return true; },
-                                                          .redactor = [] { return Redactor(); }});
+        ReadNode node;
+        node.reach.transport(node.name)->setStreamLimit(0); // every command fails
+        IncidentLogReader &reader = node.reader;
         QSignalSpy finished(&reader, &IncidentLogReader::finished);
         const QSignalSpy reported(&reader, &IncidentLogReader::readFailedRepeatedly);
         auto *retry = reader.findChild<QTimer *>();
