@@ -21,6 +21,7 @@
 #include "core/session/laststack.h"
 #include "core/session/profileparts.h"
 #include "core/session/watcherlink.h"
+#include "core/setup/setuphistory.h"
 #include "core/stack/stacks.h"
 
 namespace Core
@@ -94,6 +95,7 @@ Session::Session(ClusterProfile profile, SharedSecrets secretCache)
     m_store.reset(m_profile.name, machinesOf(m_profile), readLastStack(stackFile));
     persistDetectedStack(m_store, stackFile);
     followAcceptedSettings(m_monitor.incidents(), m_store, m_clock, m_profile.acceptedRisks);
+    m_monitor.setSetupProblems(storedSetupProblems(m_profile));
     for (const ProfileMachine &machine : m_profile.machines) {
         auto transport = std::make_unique<SshSession>(endpointOf(machine, m_profile));
         m_prompts.listenTo(*transport);

@@ -107,19 +107,7 @@ Problems SetupChecks::problems() const
                             .consequence = Message::tr(
                                 "Without a watcher, nobody is alerted while this window is closed"),
                             .specificCode = QStringLiteral("alerts.noWatcher")};
-    for (const StageStatus &status : m_stages) {
-        if (!status.failingSince)
-            continue;
-        const QList<Finding> &results = status.report.findings;
-        problems << Problem{
-            .subject = QString::fromLatin1(status.stage->id),
-            .state = VerdictState::Ok,
-            .title = Message::tr("Setup check failed: %1", {MessageList{status.stage->title}}),
-            .consequence = results.isEmpty() ? status.report.summary : results.first().text,
-            .specificCode = QStringLiteral("setup.failed"),
-            .since = Since{*status.failingSince, true}};
-    }
-    return problems;
+    return problems + storedSetupProblems(m_profile);
 }
 
 Message SetupChecks::stagesDoneText() const
@@ -152,7 +140,7 @@ void SetupChecks::finish(const SetupState &state)
     for (StageStatus &status : m_stages) {
         const QString id = QString::fromLatin1(status.stage->id);
         status.report = checkStage(*status.stage, state);
-        if (const Expected<void> saved = history.record(id, status.report.state, m_checkedAt);
+        if (const Expected<void> saved = history.record(*status.stage, status.report, m_checkedAt);
             !saved)
             qCWarning(lcStore) << logText(saved.error().what) << saved.error().detail;
         status.failingSince = history.failingSince(id);

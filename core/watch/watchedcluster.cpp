@@ -5,6 +5,7 @@
 #include "core/incidents/incidentexchange.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/health/jobs.h"
+#include "core/setup/setuphistory.h"
 #include "core/watch/clustermetrics.h"
 
 namespace Watch
@@ -36,6 +37,9 @@ WatchedCluster::WatchedCluster(WatchedClusterConfig config, Outbox &outbox)
     connect(&m_session.monitor(), &ClusterMonitor::changed, this, &WatchedCluster::reportContacts);
     connect(&m_recovery, &QTimer::timeout, this, &WatchedCluster::reconnectAndEndLostIncidents);
     connect(&m_recovery, &QTimer::timeout, this, &WatchedCluster::reportWithheldIncidents);
+    connect(&m_recovery, &QTimer::timeout, this, [this] {
+        m_session.monitor().setSetupProblems(storedSetupProblems(m_config.profile));
+    });
 }
 
 WatchedCluster::~WatchedCluster()

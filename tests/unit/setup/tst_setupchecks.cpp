@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/planqueries.h"
+#include "core/session/session.h"
 #include "core/setup/setupchecks.h"
 #include "core/setup/setuphistory.h"
 #include "core/setup/stages.h"
@@ -46,17 +47,45 @@ private slots:
         QVERIFY(!quorumFailingSince().isValid());
     }
 
+    void aFailedCheckIsListedByProgramsThatRunNoChecks()
+    {
+        const ClusterProfile profile = SetupSample::profile();
+        QFile::remove(setupHistoryPath(profile.name));
+        const auto failuresIn = [](Problems problems) {
+            problems.removeIf(
+                [](const Problem &problem) { return problem.code() != u"setup.failed"; });
+            QStringList texts;
+            for (const Problem &problem : std::as_const(problems))
+                texts << logText(problem.title) + u": "_s + logText(problem.consequence);
+            return texts;
+        };
+        QList<bool> isListed;
+        for (const char *moment : {"complete", "fenced", "complete"}) {
+            SetupSample::Machines machines(moment);
+            SetupChecks checks(profile, machines);
+            checks.check();
+            QVERIFY(QSignalSpy(&checks, &SetupChecks::finished).wait());
+            const QStringList listed
+                = failuresIn(Session(profile).monitor().view().health.problems);
+            QCOMPARE(listed, failuresIn(checks.problems()));
+            isListed << listed.join(u' ').contains(u"Quorum server");
+        }
+        QCOMPARE(isListed, (QList{false, true, false}));
+    }
+
     void theFirstFailureKeepsItsTimeUntilTheSettingsChange()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"history.json"_s);
         ClusterProfile profile = SetupSample::profile();
         const QDateTime first = QDateTime::fromSecsSinceEpoch(1'800'000'000);
-        QVERIFY(
-            SetupHistory(path, profile).record(u"fencing"_s, StageState::Done, first.addDays(-1)));
-        QVERIFY(SetupHistory(path, profile).record(u"fencing"_s, StageState::Ready, first));
-        QVERIFY(SetupHistory(path, profile)
-                    .record(u"fencing"_s, StageState::Blocked, first.addDays(1)));
+        const auto record = [&](StageState state, const QDateTime &at) {
+            return SetupHistory(path, profile)
+                .record(*stageNamed(u"fencing"_s), {.state = state}, at);
+        };
+        QVERIFY(record(StageState::Done, first.addDays(-1)));
+        QVERIFY(record(StageState::Ready, first));
+        QVERIFY(record(StageState::Blocked, first.addDays(1)));
         QCOMPARE(SetupHistory(path, profile).failingSince(u"fencing"_s).value_or(QDateTime()),
                  first);
         profile.machines[0].bmc = u"fence@192.0.2.99"_s;
@@ -70,7 +99,8 @@ private slots:
         const QByteArray newer = "{\"formatVersion\": 2}";
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(newer) > 0);
         file.close();
-        QVERIFY(SetupHistory(file.fileName(), {}).record(u"fencing"_s, StageState::Done, {}));
+        QVERIFY(SetupHistory(file.fileName(), {})
+                    .record(*stageNamed(u"fencing"_s), {.state = StageState::Done}, {}));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), newer);
     }
