@@ -8,6 +8,7 @@
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/dataproblems.h"
 #include "core/model/health/fitproblems.h"
+#include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
 
@@ -154,6 +155,21 @@ bool isRepairPending(const ClusterView &view)
             || problem.kind == ProblemKind::SavedCopy;
         return isRepairProblem && !problem.acceptance;
     });
+}
+
+bool isClusterResuming(const IncidentRecord &record, const QSet<QString> &down,
+                       const ClusterView &view)
+{
+    const bool nodeHasReturned = familyOf(record.type) == IncidentFamily::Membership;
+    const auto startsByItself = [&](const QString &name) {
+        const GuestView *guest = guestWithName(view, name);
+        return guest && (guest->highlyAvailable || (nodeHasReturned && guest->startsAtBoot));
+    };
+    // After a quick reboot of the HA master, no node takes its place until its old lock expires.
+    const HaStatus *ha = mostReliableHaStatus(*view.snapshot);
+    const bool awaitsMaster
+        = nodeHasReturned && !kindOf(*view.snapshot).fencesByBmc() && (!ha || !ha->managerResponds);
+    return awaitsMaster || std::ranges::any_of(down, startsByItself);
 }
 
 std::optional<std::chrono::seconds> recoveryDelay(const IncidentRecord &record,

@@ -5,6 +5,8 @@
 #include "core/incidents/incidentrecord.h"
 #include "core/model/health/clusterview.h"
 
+#include <QSet>
+
 // Decides whether a snapshot proves that an incident is over. An unknown state is no proof. Pure.
 namespace Core
 {
@@ -22,6 +24,10 @@ std::optional<std::chrono::seconds> recoveryDelay(const IncidentRecord &record,
 
 // Whether the problem is no longer listed although all the facts needed to detect it are known.
 bool isConfirmedResolved(const QString &problem, const ClusterView &view);
+
+// Whether the cluster is about to start its HA manager, or one of the guests in `down`, by itself.
+bool isClusterResuming(const IncidentRecord &record, const QSet<QString> &down,
+                       const ClusterView &view);
 
 // A repair is unfinished, or a saved copy awaits a decision.
 bool isRepairPending(const ClusterView &view);

@@ -307,11 +307,7 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
     m_state = State::WaitingForGuests;
     if (m_aftermathSeenAt == moment.now)
         return;
-    const bool haIsStartingGuests = std::ranges::any_of(m_down, [&moment](const QString &name) {
-        const GuestView *guest = guestWithName(moment.view, name);
-        return guest && guest->highlyAvailable;
-    });
-    if (!haIsStartingGuests
+    if (!isClusterResuming(m_record, m_down, moment.view)
         || moment.now >= guestStartDeadline(m_record, m_recoveredAt, kindOf(*moment.view.snapshot)))
         end(moment);
 }

@@ -50,6 +50,7 @@ private slots:
         QTest::newRow("a backup begins during a cluster stop") << office << 179U;
         QTest::newRow("a node dies while its peer restarts") << article << 494U;
         QTest::newRow("a guest dies during an update") << office << 235U;
+        QTest::newRow("the HA master reboots before its lock expires") << office << 203U;
     }
 
     void faultsAreAnnouncedAndPlannedWorkIsNot()
