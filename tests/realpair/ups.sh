@@ -9,7 +9,7 @@
 package_sets+=(nut)
 fetch_nut() { apt_install nut-server; }
 
-from_manual() { grep -E "^ *($1)" "${self%/*}/../../docs/manual/en/machines.md"; }
+from_manual() { grep -E "^ *($1)" "${self%/*}/../../docs/manual/en/power-failure.md"; }
 
 # Call this before the quorum server's first boot.
 install_nut()
