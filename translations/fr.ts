@@ -28164,6 +28164,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <translation>Voir l’incident</translation>
     </message>
     <message>
+        <source>View in the manual</source>
+        <translation>Voir le manuel</translation>
+    </message>
+    <message>
         <source>Reopen</source>
         <translation>Rouvrir</translation>
     </message>

@@ -11,6 +11,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QLocale>
+#include <QRegularExpression>
 #include <QShortcut>
 #include <QTextBlock>
 #include <QTextBrowser>
@@ -31,6 +32,55 @@ constexpr qreal paragraphSpacing = 12;
 QString windowLanguage()
 {
     return QLocale().language() == QLocale::French ? QStringLiteral("fr") : QStringLiteral("en");
+}
+
+struct ContentsPart {
+    QString title; // empty for the part that holds the contents page itself
+    QStringList chapters;
+};
+
+QList<ContentsPart> contentsParts(const QString &language)
+{
+    static const QRegularExpression entry(QStringLiteral(R"(^## (.+)$|\]\(([\w-]+)\.md\))"),
+                                          QRegularExpression::MultilineOption);
+    const QString contents = QStringLiteral("contents");
+    QList<ContentsPart> parts{{.title = {}, .chapters = {contents}}};
+    for (auto found = entry.globalMatch(Manual::pageText(contents, language)); found.hasNext();) {
+        const QRegularExpressionMatch match = found.next();
+        if (match.capturedLength(1) > 0)
+            parts.append({.title = match.captured(1), .chapters = {}});
+        else
+            parts.last().chapters << match.captured(2);
+    }
+    return parts;
+}
+
+void addPartHeading(QListWidget &list, const QString &title)
+{
+    auto *item = new QListWidgetItem(title, &list);
+    item->setFlags(Qt::NoItemFlags);
+    QFont font = list.font();
+    font.setBold(true);
+    item->setFont(font);
+}
+
+// The anchor that Git hosting sites give a heading, so that the same links work there.
+QString anchorOfHeading(const QString &heading)
+{
+    static const QRegularExpression punctuation(QStringLiteral(R"([^\p{L}\p{N}_ -])"));
+    return heading.toLower().remove(punctuation).replace(u' ', u'-');
+}
+
+// The heading with this anchor, or the table cell that lists this code. Invalid if there is none.
+QTextBlock blockOfAnchor(const QTextDocument &document, const QString &anchor)
+{
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        if (block.blockFormat().headingLevel() > 0 && anchorOfHeading(block.text()) == anchor)
+            return block;
+        if (block.text().split(QStringLiteral(", ")).contains(anchor))
+            return block;
+    }
+    return {};
 }
 
 // Qt's Markdown import adds no padding to table cells.
@@ -122,7 +172,8 @@ Manual::Manual(QWidget *parent)
     // Pages link to each other by file name, so that the links also work on disk.
     connect(m_page, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) {
         m_backStack << chapter();
-        openAt(link.path().section(u'.', 0, 0));
+        const QString target = link.path().isEmpty() ? chapter() : link.path().section(u'.', 0, 0);
+        openAt(target + u'#' + link.fragment(QUrl::FullyDecoded));
     });
     whenLanguageChanges(this, [this] {
         setWindowTitle(tr("Manual"));
@@ -137,12 +188,10 @@ Manual::Manual(QWidget *parent)
 
 QStringList Manual::chapters()
 {
-    return QStringLiteral("start setup setup-proxmox setup-proxmox3 topology failover "
-                          "replication split-brain guests machines power update ha tasks "
-                          "diagnosis configuration incidents alerts events journal training "
-                          "procedure proxmox-ve "
-                          "pacemaker failed-node rules install troubleshooting")
-        .split(u' ');
+    QStringList ids;
+    for (const ContentsPart &part : contentsParts(QStringLiteral("en")))
+        ids << part.chapters;
+    return ids;
 }
 
 QString Manual::pageText(const QString &chapter, const QString &language)
@@ -158,16 +207,46 @@ QString Manual::chapterOf(const QString &panel)
     return chapters().contains(panel) ? panel : chapters().first();
 }
 
+QString Manual::entryOfProblem(const QString &id)
+{
+    return QStringLiteral("diagnosis#") + id.section(u':', 0, 0);
+}
+
 QString Manual::chapter() const
 {
     const QListWidgetItem *item = m_list->currentItem();
     return item ? item->data(idRole).toString() : QString();
 }
 
-void Manual::openAt(const QString &chapter)
+void Manual::openAt(const QString &place)
 {
     m_search->clear();
-    m_list->setCurrentRow(int(chapters().indexOf(chapter)));
+    const QString target = place.section(u'#', 0, 0);
+    for (int row = 0; row < m_list->count(); ++row) {
+        if (m_list->item(row)->data(idRole).toString() == target)
+            m_list->setCurrentRow(row);
+    }
+    if (const QString anchor = place.section(u'#', 1); !anchor.isEmpty())
+        scrollTo(anchor);
+}
+
+void Manual::scrollTo(const QString &anchor)
+{
+    const QTextBlock block = blockOfAnchor(*m_page->document(), anchor);
+    if (!block.isValid())
+        return;
+    QTextEdit::ExtraSelection entry;
+    entry.cursor = QTextCursor(block);
+    m_page->setTextCursor(entry.cursor);
+    entry.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+    // Unlike a scroll position, a named anchor also works before the dialog has its size.
+    QTextCharFormat named;
+    named.setAnchor(true);
+    named.setAnchorNames({anchor});
+    entry.cursor.mergeCharFormat(named);
+    m_page->scrollToAnchor(anchor);
+    entry.format.setBackground(palette().highlight());
+    m_page->setExtraSelections({entry});
 }
 
 // Lists the chapters that contain every word, title matches first. The current chapter stays open
@@ -176,19 +255,24 @@ void Manual::fillList()
 {
     const QString shown = chapter();
     const QString &searchText = m_search->text();
+    const bool isSearching = !searchText.trimmed().isEmpty();
     m_list->clear();
     int named = 0;
-    for (const QString &id : chapters()) {
-        const QString text = pageText(id, windowLanguage());
-        if (!FoldedText(text).containsAllWords(searchText))
-            continue;
-        const QString title = text.section(u'\n', 0, 0).mid(2); // "# Title"
-        auto *item = new QListWidgetItem(title);
-        item->setData(idRole, id);
-        m_list->insertItem(
-            FoldedText(title).containsAllWords(searchText) ? named++ : m_list->count(), item);
-        if (id == shown)
-            m_list->setCurrentItem(item);
+    for (const ContentsPart &part : contentsParts(windowLanguage())) {
+        if (!isSearching && !part.title.isEmpty())
+            addPartHeading(*m_list, part.title);
+        for (const QString &id : part.chapters) {
+            const QString text = pageText(id, windowLanguage());
+            if (!FoldedText(text).containsAllWords(searchText))
+                continue;
+            const QString title = text.section(u'\n', 0, 0).mid(2); // "# Title"
+            auto *item = new QListWidgetItem(title);
+            item->setData(idRole, id);
+            const bool comesFirst = isSearching && FoldedText(title).containsAllWords(searchText);
+            m_list->insertItem(comesFirst ? named++ : m_list->count(), item);
+            if (id == shown)
+                m_list->setCurrentItem(item);
+        }
     }
     if (!m_list->currentItem())
         m_list->setCurrentRow(0);

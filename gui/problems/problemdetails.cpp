@@ -74,11 +74,12 @@ QString problemListText(const QString &heading, const Core::Problems &problems)
 ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     : QFrame(parent), m_title(textLabel({}, "title")), m_text(textLabel()),
       m_evidenceTitle(textLabel({}, "section")), m_evidence(makeOutputTextEdit(theme)),
-      m_source(textLabel({}, "muted")), m_incident(linkButton()), m_accept(new QPushButton),
-      m_abandon(new QPushButton), m_fix(new QPushButton)
+      m_source(textLabel({}, "muted")), m_incident(linkButton()), m_manual(linkButton()),
+      m_accept(new QPushButton), m_abandon(new QPushButton), m_fix(new QPushButton)
 {
     setObjectName(u"panelCard"_s);
 
+    m_manual->setObjectName(u"problemManual"_s);
     m_accept->setObjectName(u"acceptProblem"_s);
     m_abandon->setObjectName(u"abandonJob"_s);
     m_abandon->hide();
@@ -90,7 +91,7 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     content->setObjectName(u"panelText"_s);
     content->setLayout(vbox({m_title,
                              m_text,
-                             {m_incident, 0, Qt::AlignLeft},
+                             hbox({m_incident, m_manual, space}, 8),
                              m_evidenceTitle,
                              {m_evidence, 4},
                              m_source,
@@ -103,12 +104,14 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
         m_evidenceTitle->setText(tr("Evidence"));
         m_evidence->setAccessibleName(tr("Evidence"));
         m_incident->setText(tr("View incident"));
+        m_manual->setText(tr("View in the manual"));
         m_accept->setText(tr("Accept…"));
         m_abandon->setText(tr("Abandon…"));
         m_fix->setText(tr("Fix"));
     });
     connect(m_abandon, &QPushButton::clicked, this, &ProblemDetails::abandonRequested);
     connect(m_fix, &QPushButton::clicked, this, &ProblemDetails::fixRequested);
+    connect(m_manual, &QToolButton::clicked, this, &ProblemDetails::manualRequested);
     connect(m_incident, &QToolButton::clicked, this,
             [this] { emit incidentRequested(m_incidentId); });
     connect(m_accept, &QPushButton::clicked, this, [this] {

@@ -33,6 +33,7 @@ signals:
     void fixRequested();
     void abandonRequested();
     void incidentRequested(const QString &id);
+    void manualRequested();
 
 private:
     QLabel *m_title;
@@ -41,6 +42,7 @@ private:
     QPlainTextEdit *m_evidence;
     QLabel *m_source;
     QToolButton *m_incident;
+    QToolButton *m_manual;
     QPushButton *m_accept;
     QPushButton *m_abandon;
     QPushButton *m_fix;

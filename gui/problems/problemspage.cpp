@@ -120,6 +120,8 @@ void ProblemsPage::connectParts()
             reopen(*row);
     });
     connect(m_details, &ProblemDetails::incidentRequested, this, &ProblemsPage::incidentRequested);
+    connect(m_details, &ProblemDetails::manualRequested, this,
+            [this] { emit manualRequested(m_list->selectedId()); });
 }
 
 void ProblemsPage::setSource(ClusterSource *source)

@@ -49,6 +49,7 @@ signals:
     // Requests that the problem be selected on the page that was just opened.
     void revealRequested(const Core::Problem &problem);
     void incidentRequested(const QString &id);
+    void manualRequested(const QString &problemId);
     void menuRequested(const Gui::Subject &subject, const QPoint &at);
 
 protected:

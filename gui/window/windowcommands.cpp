@@ -14,6 +14,7 @@
 #include "gui/help/programlogview.h"
 #include "gui/incidents/incidentspage.h"
 #include "gui/inspector/inspector.h"
+#include "gui/problems/problemspage.h"
 #include "gui/setup/setuppage.h"
 #include "gui/topology/exportpicture.h"
 #include "gui/topology/topologypanel.h"
@@ -171,14 +172,17 @@ void WindowCommands::openTopologyMenu(const QPoint &position)
 
 void WindowCommands::connectHelp()
 {
-    m_actions.on(ActionId::Manual, *this, [this] {
+    const auto openManual = [this](const QString &place) {
         if (!m_manual)
             m_manual = new Manual(&m_window);
-        // Opens at the chapter of the current panel.
-        m_manual->openAt(Manual::chapterOf(m_window.currentPanel()));
+        m_manual->openAt(place);
         showUntilClosed(m_manual);
         m_manual->raise();
-    });
+    };
+    m_actions.on(ActionId::Manual, *this,
+                 [this, openManual] { openManual(Manual::chapterOf(m_window.currentPanel())); });
+    connect(&m_window.page().problems(), &ProblemsPage::manualRequested, this,
+            [openManual](const QString &id) { openManual(Manual::entryOfProblem(id)); });
     m_actions.on(ActionId::Help, m_window, [this] {
         showUntilClosed(new HelpDialog(m_window.theme(), m_actions, &m_window));
     });
