@@ -7,6 +7,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/health/guestoutages.h"
 #include "core/model/health/secondinstance.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
@@ -48,9 +49,9 @@ bool mayStillStart(const GuestView &guest, const GuestEndState &expected,
 
 Message currentLocationText(const GuestView &guest)
 {
-    if (!guest.hosts.isEmpty())
+    if (isInService(guest))
         return Message::tr("on %1", {listOf(guest.hosts, &NodeName::text)});
-    if (guest.service && guest.service->state == ServiceState::Failed)
+    if (!guest.hosts.isEmpty() || (guest.service && guest.service->state == ServiceState::Failed))
         return Message::tr("failed");
     return guest.state == GuestState::Stopped ? Message::tr("stopped")
                                               : Message::tr("in an unknown state");
@@ -58,6 +59,8 @@ Message currentLocationText(const GuestView &guest)
 
 bool isAsExpected(const GuestView &guest, const GuestEndState &expected)
 {
+    if (expected.runs == Presence::Present && expected.change && !isInService(guest))
+        return false;
     if (expected.runs == Presence::Present)
         return expected.on.isEmpty() ? guest.hosts.size() == 1 : guest.hosts == QList{expected.on};
     return expected.runs == Presence::Unpredicted || !expected.change || guest.hosts.isEmpty();

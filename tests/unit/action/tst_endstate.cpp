@@ -259,6 +259,20 @@ private slots:
         QCOMPARE(differenceAfter(moveOf102, s), u"100 is stopped instead of on node1"_s);
     }
 
+    void aMovedResourceThatFailedOnItsTargetHasNotArrived()
+    {
+        ClusterSnapshot s = afterMoveOf102();
+        for (Machine &machine : s.machines) {
+            if (!machine.ha.value)
+                continue;
+            for (HaService &service : machine.ha.value->services) {
+                if (service.name.text().endsWith(u"102"))
+                    service.nativeState = u"FAILED"_s;
+            }
+        }
+        QCOMPARE(differenceAfter(moveOf102, s), u"102 is failed instead of on node2"_s);
+    }
+
     void endStateCheckReportsALostVote()
     {
         ClusterSnapshot s = afterMoveOf102();

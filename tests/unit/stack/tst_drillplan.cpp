@@ -287,6 +287,19 @@ private slots:
                  qPrintable(drilled.lastMessageText()));
     }
 
+    void aGuestWhoseStartHasFailedHasNotFailedOver()
+    {
+        const DrillRunFixture drilled([](FakeShell &shell) {
+            loseNode(shell, false);
+            if (isMachineReachable(shell.snap.machines[node(1)]))
+                return;
+            for (HaService &service : shell.snap.machines[node(2)].ha.value->services)
+                service.nativeState = u"FAILED"_s;
+        });
+        QCOMPARE(drilled.run.step, 2);
+        QCOMPARE(logText(drilled.run.error->what), u"Guest 100 is not running on node2 yet"_s);
+    }
+
     void aLockedGuestBlocksTheDrill()
     {
         const auto lock = [](ClusterSnapshot &s, int guest) {
