@@ -59,7 +59,7 @@ fault()
     expect_alerts "opened $1 ended $1"
 }
 
-crash_resource() { on n1 rm "/run/$subject"; }
+crash_resource() { on n1 rm "/run/$subject" && say "$(date +%s.%N) n1 crashed $subject" >>"$truth/events"; }
 bring_back() { finish_boot "$1" && start_units_by_hand "$1"; }
 clean_up() { on n2 crm_resource --wait && on n2 crm_resource --cleanup >/dev/null; }
 
@@ -110,7 +110,7 @@ install -m 755 /dev/stdin "$world/note-alert" <<END
 #!/usr/bin/env python3
 import json, sys
 with open("$world/alerts", "a", encoding="utf-8") as alerts:
-    print("{event} {type} {title} {message!r}".format(**json.load(sys.stdin)), file=alerts)
+    print("{event} {type} {title} {message!r} {incident}".format(**json.load(sys.stdin)), file=alerts)
 END
 say "{\"language\": \"en\", \"clusters\": [{\"profile\": \"$world/profile.json\", \"bmcPasswordFile\": \"$world/bmc-password\"}],
     \"targets\": [{\"type\": \"command\", \"command\": [\"$world/note-alert\"]}]}" >"$world/watch.json"
@@ -135,5 +135,13 @@ print(*(kind + ":" + random.choice(["n1", "n2"]) for kind in kinds))' "$seed")
     done
 done
 cat "$world/alerts"
+# Both checks depend on polls that are on time, which they are not beside other tests.
+if [ -n "${BINOME_LIVES:-}" ]; then
+    behaviour "no incident sends more than three messages"
+    awk '++sent[$NF] > 3 { print "too many: " $0; failed = 1 } END { exit failed }' "$world/alerts"
+    behaviour "each outage is as long as reported, or is marked as an estimate"
+    BINOME_DATA=$world/watcher "$binomectl" incidents "$world/profile.json" --json --lang en >"$world/incidents.json"
+    python3 -B "$here/outages.py" "$truth/events" "$world/incidents.json"
+fi
 kill "$watcher"
 behaviour "finished"
