@@ -3,26 +3,57 @@
 #include "core/ctl/commandline.h"
 
 #include "core/base/nearmiss.h"
-#include "core/ctl/operandpattern.h"
+#include "core/ctl/commandhelp.h"
+
+#include <algorithm>
 
 namespace Ctl
 {
 using namespace Core;
 
-CommandLine::CommandLine(const Subcommand &command, QStringList arguments)
+CommandLine::CommandLine(const QString &name, const QList<Subcommand> &commands,
+                         QStringList arguments)
+    : m_spellings(spellingsNamed(name, commands)), m_knownOptions(allOptions({}))
 {
+    for (const Spelling &spelling : std::as_const(m_spellings)) {
+        m_knownOptions << spelling.options();
+        if (!spelling.isAlias)
+            m_command = spelling.command;
+    }
     while (!arguments.isEmpty()) {
         const QString word = arguments.takeFirst();
         if (word == u"--")
-            m_operands << std::exchange(arguments, {});
-        else if (!word.startsWith(u'-') || (word == u"-" && command.acceptsDash))
-            m_operands << word;
+            m_typedOperands << std::exchange(arguments, {});
+        else if (!word.startsWith(u'-') || (word == u"-" && m_command.acceptsDash))
+            m_typedOperands << word;
         else
-            takeOption(command, word == u"-h" ? QString::fromLatin1(helpOption.name) : word,
-                       arguments);
+            takeOption(word == u"-h" ? QString::fromLatin1(helpOption.name) : word, arguments);
     }
-    m_operands << m_lastOperands;
-    checkForms(command);
+    m_typedOperands << m_lastOperands;
+    m_operands = m_typedOperands;
+    if (m_spellings.isEmpty())
+        return;
+    const Spelling &best = *std::ranges::max_element(
+        std::as_const(m_spellings), {}, [this](const Spelling &each) { return rankOf(each); });
+    if (rankOf(best))
+        selectForm(best);
+    else
+        explainMismatch(name);
+}
+
+CommandLine::CommandLine(const Subcommand &command, QStringList arguments)
+    : CommandLine(QString::fromLatin1(command.name), {command}, std::move(arguments))
+{
+}
+
+int CommandLine::run() const
+{
+    return m_form && m_form->run ? m_form->run(*this) : m_command.run(*this);
+}
+
+QStringList CommandLine::arguments(const char *placeholder) const
+{
+    return m_arguments.value(QString::fromLatin1(placeholder));
 }
 
 std::optional<QString> CommandLine::value(const Option &option) const
@@ -30,16 +61,16 @@ std::optional<QString> CommandLine::value(const Option &option) const
     return has(option) ? std::optional(values(option).constLast()) : std::nullopt;
 }
 
-void CommandLine::takeOption(const Subcommand &command, const QString &word, QStringList &rest)
+void CommandLine::takeOption(const QString &word, QStringList &rest)
 {
     const QString name
         = word.section(u'=', 0, 0); // the value may be a secret, so it is never shown
-    const QList<Option> options = allOptions(command);
-    const std::optional<Option> option = optionNamed(name, options);
+    const std::optional<Option> option = optionNamed(name, m_knownOptions);
     if (!option) {
         QStringList names;
-        for (const Option &known : options)
+        for (const Option &known : std::as_const(m_knownOptions))
             names << QString::fromLatin1(known.name);
+        names.removeDuplicates();
         return fail(withSuggestion(Message::tr("unknown option %1", {name}), name, names));
     }
     QString value = word.section(u'=', 1);
@@ -62,24 +93,45 @@ void CommandLine::takeOption(const Subcommand &command, const QString &word, QSt
     m_values[option->name] << value;
 }
 
-// The command itself reports missing or surplus operands, because it can be more precise.
-void CommandLine::checkForms(const Subcommand &command)
+// Unset if the spelling does not match. One that an option selects comes first. An alias precedes
+// a form, so that a released command keeps its meaning on a node that is named like an action.
+std::optional<qsizetype> CommandLine::rankOf(const Spelling &spelling) const
 {
-    QList<Option> allowed(globalOptions.cbegin(), globalOptions.cend());
-    bool hasForm = false;
-    for (const Form &form : command.forms) {
-        const OperandPattern pattern(form, command);
-        if (!pattern.matches(m_operands))
-            continue;
-        allowed << form.only.value_or(command.options);
-        hasForm = true;
-        for (qsizetype i = 0; i < m_operands.size(); ++i) {
-            if (m_operands.at(i).isEmpty() && pattern.placeholderAt(i) == u"FILE")
-                fail(Message::tr("missing FILE"));
-        }
+    if (!spelling.pattern.matches(m_typedOperands))
+        return std::nullopt;
+    const QList<Option> &required = spelling.pattern.requiredOptions();
+    if (std::ranges::all_of(required, [this](const Option &option) { return has(option); }))
+        return 1 + 2 * required.size() + (spelling.isAlias ? 1 : 0);
+    if (spelling.isAlias)
+        return std::nullopt;
+    return 0; // the command reports the missing option
+}
+
+void CommandLine::selectForm(const Spelling &spelling)
+{
+    m_command = spelling.command;
+    m_form = spelling.form;
+    m_arguments = spelling.pattern.argumentsIn(m_typedOperands);
+    if (arguments("FILE").contains(QString()))
+        fail(Message::tr("missing FILE"));
+    checkOptions(spelling);
+    if (!spelling.isAlias)
+        return;
+    for (const Option &option : spelling.pattern.requiredOptions()) {
+        if (option.takesValue())
+            m_arguments.insert(QString::fromLatin1(option.value), values(option));
     }
-    if (!hasForm)
-        return suggestAction(command);
+    m_operands = OperandPattern(QString::fromLatin1(spelling.form.usage), m_command)
+                     .operandsWith(m_arguments);
+}
+
+void CommandLine::checkOptions(const Spelling &selected)
+{
+    QList<Option> allowed = allOptions({}) + selected.options();
+    for (const Spelling &other : std::as_const(m_spellings)) {
+        if (!selected.isAlias && !other.isAlias && rankOf(other))
+            allowed << other.options();
+    }
     for (auto valueIt = m_values.cbegin(); valueIt != m_values.cend(); ++valueIt) {
         const QString name = QString::fromLatin1(valueIt.key());
         if (!optionNamed(name, allowed))
@@ -87,27 +139,54 @@ void CommandLine::checkForms(const Subcommand &command)
     }
 }
 
-void CommandLine::suggestAction(const Subcommand &command)
+void CommandLine::explainMismatch(const QString &name)
 {
-    for (qsizetype i = 0; i < m_operands.size(); ++i) {
-        const QString &word = m_operands.at(i);
-        QStringList actions;
-        bool isAccepted = false;
-        for (const Form &form : command.forms) {
-            const OperandPattern pattern(form, command);
-            if (pattern.startsWith(m_operands.first(i)))
-                actions << pattern.wordsAt(i);
-            isAccepted = isAccepted || pattern.startsWith(m_operands.first(i + 1));
-        }
-        if (!isAccepted && !closestSpelling(word, actions).isEmpty())
-            return fail(withSuggestion(Message::tr("unknown action %1", {word}), word, actions));
+    const auto failWithUsage = [this](const QString &word, const Spelling &spelling) {
+        fail(Message::tr("wrong number of arguments for %1", {word}),
+             Message::tr("usage: %1", {formUsage(spelling.command, spelling.form)}));
+    };
+    QStringList actions;
+    for (const Spelling &spelling : std::as_const(m_spellings)) {
+        if (const QString action = spelling.pattern.actionIn(m_operands); !action.isEmpty())
+            return failWithUsage(action, spelling);
+        if (!spelling.isAlias && spelling.form.help)
+            actions << spelling.pattern.wordsAt(1);
     }
+    actions.removeDuplicates();
+    if (!actions.isEmpty() && m_operands.size() > 1)
+        return reportUnknownAction(name, actions);
+    if (m_command.run) // it can be more precise
+        return;
+    if (m_operands.isEmpty() && m_command.name)
+        return fail(Message::tr("missing CLUSTER"));
+    failWithUsage(name, m_spellings.constFirst());
 }
 
-void CommandLine::fail(const Message &error)
+void CommandLine::reportUnknownAction(const QString &name, const QStringList &actions)
 {
-    if (m_error.isEmpty())
-        m_error = error;
+    const Message hint
+        = Message::tr("binomectl %1 CLUSTER accepts: %2", {name, actions.join(u", ")});
+    // In an alias, the action may be in another place.
+    for (qsizetype i = 1; i < m_operands.size(); ++i) {
+        const QString &word = m_operands.at(i);
+        QStringList candidates;
+        for (const Spelling &spelling : std::as_const(m_spellings)) {
+            if (spelling.pattern.startsWith(m_operands.first(i)))
+                candidates << spelling.pattern.wordsAt(i);
+        }
+        if (!closestSpelling(word, candidates).isEmpty())
+            return fail(withSuggestion(Message::tr("unknown action %1", {word}), word, candidates),
+                        hint);
+    }
+    fail(Message::tr("unknown action %1", {m_operands.at(1)}), hint);
+}
+
+void CommandLine::fail(const Message &error, const Message &hint)
+{
+    if (!m_error.isEmpty())
+        return;
+    m_error = error;
+    m_hint = hint;
 }
 
 QList<Option> allOptions(const Subcommand &command)

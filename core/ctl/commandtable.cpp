@@ -4,18 +4,16 @@
 
 #include "core/ctl/commandhelp.h"
 #include "core/ctl/commandline.h"
-#include "core/ctl/commands/addcluster.h"
 #include "core/ctl/commands/bmccommand.h"
 #include "core/ctl/commands/bundle.h"
 #include "core/ctl/commands/check.h"
+#include "core/ctl/commands/clustercommand.h"
 #include "core/ctl/commands/conf.h"
-#include "core/ctl/commands/guestlist.h"
 #include "core/ctl/commands/incidents.h"
 #include "core/ctl/commands/jobs.h"
 #include "core/ctl/commands/journal.h"
 #include "core/ctl/commands/lint.h"
 #include "core/ctl/commands/parse.h"
-#include "core/ctl/commands/powerfailure.h"
 #include "core/ctl/commands/problems.h"
 #include "core/ctl/commands/replication.h"
 #include "core/ctl/commands/risk.h"
@@ -42,7 +40,7 @@ namespace
 int runWithoutCommand(const QString &name, const CommandLine &line)
 {
     if (line.has(helpOption) || name == u"-h") {
-        printToStdout(programHelp(subcommands()));
+        printToStdout(programHelp(commandGroups()));
         return Done;
     }
     if (name == u"--version") {
@@ -54,31 +52,63 @@ int runWithoutCommand(const QString &name, const CommandLine &line)
     QStringList names{u"--help"_s, u"--version"_s};
     for (const Subcommand &command : subcommands())
         names << QString::fromLatin1(command.name);
+    names << aliasNames();
     return wrongUsage(withSuggestion(Message::tr("unknown command %1", {name}), name, names));
+}
+
+int reportUsageError(const QString &name, const CommandLine &line)
+{
+    const Subcommand &command = line.command();
+    if (command.reportUsageError)
+        return command.reportUsageError(line.error());
+    const QByteArray topic = command.name ? QByteArray(command.name) : name.toLatin1();
+    if (line.hint().isEmpty())
+        return wrongUsage(line.error(), topic.constData());
+    printErrorLine(line.error());
+    return wrongUsage(line.hint(), topic.constData());
 }
 } // namespace
 
-QList<Subcommand> subcommands()
+QList<CommandGroup> commandGroups()
 {
-    return {addSubcommand(),       trustSubcommand(),        setupSubcommand(),
-            statusSubcommand(),    problemsSubcommand(),     jobsSubcommand(),
-            guestsSubcommand(),    tasksSubcommand(),        checkSubcommand(),
-            watchSubcommand(),     riskSubcommand(),         lintSubcommand(),
-            confSubcommand(),      fenceSubcommand(),        bmcSubcommand(),
-            powerSubcommand(),     powerFailureSubcommand(), nodeSubcommand(),
-            migrateSubcommand(),   haSubcommand(),           replicationSubcommand(),
-            replicateSubcommand(), drbdSubcommand(),         splitBrainSubcommand(),
-            incidentsSubcommand(), journalSubcommand(),      bundleSubcommand(),
-            parseSubcommand()};
+    return {{QT_TRANSLATE_NOOP("Core", "Inspect a cluster:"),
+             {statusSubcommand(), problemsSubcommand(), incidentsSubcommand(), jobsSubcommand(),
+              riskSubcommand(), replicationSubcommand(), tasksSubcommand(), journalSubcommand(),
+              bundleSubcommand()}},
+            {QT_TRANSLATE_NOOP("Core", "Maintain and repair nodes:"),
+             {nodeSubcommand(), powerSubcommand(), splitBrainSubcommand(), drbdSubcommand()}},
+            {QT_TRANSLATE_NOOP("Core", "Routine work:"),
+             {guestSubcommand(), haSubcommand(), updateSubcommand(), drillSubcommand(),
+              confSubcommand()}},
+            {QT_TRANSLATE_NOOP("Core", "Set up and monitor:"),
+             {clusterSubcommand(), setupSubcommand(), bmcSubcommand(), watchSubcommand(),
+              checkSubcommand()}},
+            {QT_TRANSLATE_NOOP("Core", "Read files, without a cluster:"),
+             {lintSubcommand(), parseSubcommand()}}};
 }
 
-std::optional<Subcommand> subcommandNamed(const QString &name)
+QList<Subcommand> subcommands()
 {
-    for (const Subcommand &command : subcommands()) {
-        if (name == QLatin1StringView(command.name))
-            return command;
+    QList<Subcommand> commands;
+    for (const CommandGroup &group : commandGroups())
+        commands << group.commands;
+    return commands;
+}
+
+QStringList aliasNames()
+{
+    QStringList names;
+    const QList<Subcommand> commands = subcommands();
+    for (const Subcommand &command : commands) {
+        for (const Form &form : command.forms) {
+            for (const QByteArray &alias : form.aliases)
+                names << QString::fromLatin1(alias).section(u' ', 0, 0);
+        }
     }
-    return std::nullopt;
+    names.removeDuplicates();
+    for (const Subcommand &command : commands)
+        names.removeOne(QString::fromLatin1(command.name));
+    return names;
 }
 
 QString takeCommandName(QStringList &arguments)
@@ -102,21 +132,20 @@ int runProgram(QStringList arguments)
         return Done;
     }
     const QString name = takeCommandName(arguments);
-    const std::optional<Subcommand> command = subcommandNamed(name);
-    const CommandLine line(command.value_or(Subcommand()), arguments);
+    const CommandLine line(name, subcommands(), arguments);
     const QString language = line.value(languageOption).value_or(QString());
     if (!setLanguage(language))
         return wrongUsage(Message::tr("--lang takes fr or en, not %1", {language}));
-    if (!command)
+    if (line.spellings().isEmpty())
         return runWithoutCommand(name, line);
     if (line.has(helpOption)) {
-        printToStdout(commandHelp(*command));
+        printToStdout(aliasNames().contains(name) ? aliasHelp(name, line.spellings())
+                                                  : commandHelp(line.command()));
         return Done;
     }
     if (!line.error().isEmpty())
-        return command->reportUsageError ? command->reportUsageError(line.error())
-                                         : wrongUsage(line.error(), command->name);
+        return reportUsageError(name, line);
     setBmcPasswordFile(line.value(bmcPasswordOption));
-    return command->run(line);
+    return line.run();
 }
 } // namespace Ctl

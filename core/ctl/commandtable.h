@@ -6,8 +6,9 @@
 
 namespace Ctl
 {
+QList<CommandGroup> commandGroups();
 QList<Subcommand> subcommands(); // in the order of the help
-std::optional<Subcommand> subcommandNamed(const QString &name);
+QStringList aliasNames(); // the first words of aliases that are not the name of a command
 // Removes and returns the first argument that is not a global option or its value; may be empty.
 QString takeCommandName(QStringList &arguments);
 

@@ -6,6 +6,8 @@
 #include "core/ctl/commandtable.h"
 #include "core/ctl/operandpattern.h"
 
+#include <algorithm>
+
 namespace Ctl
 {
 using namespace Qt::StringLiterals;
@@ -21,20 +23,30 @@ QStringList placeholderCompletions(const QString &placeholder)
     return placeholder.isUpper() ? QStringList() : placeholder.split(u'|');
 }
 
-QStringList argumentCompletions(const Subcommand &command, const QStringList &before, bool isOption)
+// Aliases would double the list, so they are offered only once the user has begun one.
+QList<Spelling> spellingsToComplete(const CommandLine &line, const QString &current)
 {
-    const QStringList operands = CommandLine(command, before).operands();
+    QList<Spelling> spellings = line.spellings();
+    spellings.removeIf([&line](const Spelling &spelling) {
+        return !spelling.form.help || !spelling.pattern.startsWith(line.typedOperands());
+    });
+    if (current.isEmpty() && !std::ranges::all_of(std::as_const(spellings), &Spelling::isAlias))
+        spellings.removeIf([](const Spelling &spelling) { return spelling.isAlias; });
+    return spellings;
+}
+
+QStringList argumentCompletions(const CommandLine &line, const QString &current, bool isOption)
+{
+    const qsizetype index = line.typedOperands().size();
     QStringList words;
-    QList<Option> options(globalOptions.cbegin(), globalOptions.cend());
-    for (const Form &form : command.forms) {
-        const OperandPattern pattern(form, command);
-        if (!pattern.startsWith(operands))
-            continue;
-        const QString placeholder = pattern.placeholderAt(operands.size());
-        words << pattern.wordsAt(operands.size()) << placeholderCompletions(placeholder);
+    QList<Option> options = allOptions({});
+    for (const Spelling &spelling : spellingsToComplete(line, current)) {
+        const Subcommand &command = spelling.command;
+        const QString placeholder = spelling.pattern.placeholderAt(index);
+        words << spelling.pattern.wordsAt(index) << placeholderCompletions(placeholder);
         if (command.choices && placeholder == QLatin1StringView(command.choicePlaceholder))
             words << command.choices();
-        options << form.only.value_or(command.options);
+        options << spelling.options();
     }
     if (!isOption)
         return words;
@@ -43,24 +55,31 @@ QStringList argumentCompletions(const Subcommand &command, const QStringList &be
         words << QString::fromLatin1(option.name);
     return words;
 }
+
+QStringList commandCompletions(const QString &current)
+{
+    QStringList words{u"--lang"_s, u"--help"_s, u"--version"_s};
+    for (const Subcommand &command : subcommands())
+        words << QString::fromLatin1(command.name);
+    const auto continues = [&current](const QString &word) { return word.startsWith(current); };
+    return std::ranges::any_of(std::as_const(words), continues) ? words : aliasNames();
+}
 } // namespace
 
 QStringList completionsFor(QStringList words)
 {
     const QString current = words.isEmpty() ? QString() : words.takeLast();
     const QString previous = words.value(words.size() - 1);
-    const std::optional<Subcommand> command = subcommandNamed(takeCommandName(words));
-    const std::optional<Option> option
-        = optionNamed(previous, allOptions(command.value_or(Subcommand())));
+    const QString name = takeCommandName(words);
+    const CommandLine line(name, subcommands(), words);
+    const std::optional<Option> option = optionNamed(previous, line.knownOptions());
     if (option && option->takesValue())
         return placeholderCompletions(
             QString::fromLatin1(*option->choices != '\0' ? option->choices : option->value));
-    QStringList offers{u"--lang"_s, u"--help"_s, u"--version"_s};
-    for (const Subcommand &subcommand : subcommands())
-        offers << QString::fromLatin1(subcommand.name);
-    if (command)
-        offers = argumentCompletions(*command, words,
-                                     current.startsWith(u'-') && !words.contains(u"--"));
+    if (line.spellings().isEmpty())
+        return commandCompletions(current);
+    QStringList offers
+        = argumentCompletions(line, current, current.startsWith(u'-') && !words.contains(u"--"));
     offers.removeDuplicates();
     return offers;
 }

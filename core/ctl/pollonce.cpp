@@ -15,6 +15,17 @@ using namespace Core;
 
 namespace
 {
+int pollProfile(const ClusterProfile &profile, const std::function<int(Session &session)> &report)
+{
+    OneCluster polled(profile);
+    QEventLoop loop;
+    QObject::connect(&polled, &OneCluster::ready, &loop, &QEventLoop::quit);
+    if (const int interrupted = loop.exec())
+        return interrupted;
+    return report(polled.session());
+}
+} // namespace
+
 std::optional<int> refuseUnreachable(const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> nodes = nodesOf(snapshot);
@@ -33,7 +44,6 @@ std::optional<int> refuseUnreachable(const ClusterSnapshot &snapshot)
     }
     return code;
 }
-} // namespace
 
 int pollOnce(const QString &cluster, const char *commandName,
              const std::function<int(Session &session)> &report)
@@ -41,14 +51,19 @@ int pollOnce(const QString &cluster, const char *commandName,
     const std::variant<ClusterProfile, int> profile = loadProfileOrExitCode(cluster, commandName);
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
-    OneCluster polled(withoutBmcs(std::get<ClusterProfile>(profile)));
-    QEventLoop loop;
-    QObject::connect(&polled, &OneCluster::ready, &loop, &QEventLoop::quit);
-    if (const int interrupted = loop.exec())
-        return interrupted;
-    if (const std::optional<int> code = refuseUnreachable(*polled.session().store().current()))
-        return *code;
-    return report(polled.session());
+    return pollProfile(withoutBmcs(std::get<ClusterProfile>(profile)), [&report](Session &session) {
+        const std::optional<int> code = refuseUnreachable(*session.store().current());
+        return code ? *code : report(session);
+    });
+}
+
+int pollWithBmcs(const QString &cluster, const char *commandName,
+                 const std::function<int(Session &session)> &report)
+{
+    const std::variant<ClusterProfile, int> profile = loadProfileOrExitCode(cluster, commandName);
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    return pollProfile(std::get<ClusterProfile>(profile), report);
 }
 
 std::optional<int> refuseOtherStacks(const ClusterSnapshot &snapshot)

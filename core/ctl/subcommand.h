@@ -3,6 +3,9 @@
 #pragma once
 
 #include "core/base/message.h"
+#include "core/plan/verbs.h"
+
+#include <QByteArrayList>
 
 #include <array>
 #include <optional>
@@ -30,17 +33,23 @@ struct Option {
     bool takesValue() const { return *value != '\0' && kind != OptionKind::BeforeOperand; }
 };
 
-// One way to call a command.
+// One action of a command, or its listing. The shape is "CLUSTER action OBJECT".
 struct Form {
     // Placeholders in capitals, literal words, "a|b", "[OPTIONAL]", "MANY..." and required options.
     const char *usage;
-    const char *help;
+    const char *help; // null for a form that only Binôme itself calls
     std::optional<QList<Option>> only = {}; // the applicable options, if only some apply
+    int (*run)(const CommandLine &line) = nullptr; // if null, the command's function is used
+    // Other spellings, with the same placeholders and a command name: "fence CLUSTER NODE". They
+    // include those of every release, so none may be removed.
+    QByteArrayList aliases = {};
+    std::optional<Core::VerbKind> verb = {};
 };
 
 struct Subcommand {
     const char *name;
-    int (*run)(const CommandLine &line); // main thread; runs its own event loop if it waits
+    // Main thread; runs its own event loop if it waits. Also called if no form matches.
+    int (*run)(const CommandLine &line) = nullptr;
     const char *summary;
     const char *manual; // its man page: "binomectl-status"
     QList<Form> forms;
@@ -52,6 +61,13 @@ struct Subcommand {
     QStringList (*choices)() = nullptr;
     // If null, wrongUsage() is used.
     int (*reportUsageError)(const Core::Message &error) = nullptr;
+    QList<Option> aliasOptions = {}; // options that only select an alias
+};
+
+// The commands for one kind of work, in the help of the program.
+struct CommandGroup {
+    const char *title;
+    QList<Subcommand> commands;
 };
 
 inline constexpr Option helpOption{"--help", "", QT_TRANSLATE_NOOP("Core", "Show this help.")};

@@ -77,6 +77,12 @@ offers pdf binomectl incidents atelier export latest report --format = p
 offers reboot binomectl node --reason = upgrade atelier reb
 offers atelier binomectl journal a
 offers atelier binomectl node a
+offers drill binomectl d
+offers remove binomectl cluster atelier ''
+offers migrate binomectl guest atelier m
+offers standby binomectl node atelier sta
+offers off binomectl power atelier ''
+offers activate binomectl conf atelier a
 offers atelier binome ''
 offers --demo binome --d
 offers dark binome --theme ''

@@ -52,8 +52,7 @@ void checkNotManaged(GuestDraft &draft)
         draft.block("guest.managed",
                     Message::tr("%1 is managed by HA, which would undo this action. Enable or "
                                 "disable its HA service instead",
-                                {draft.name()}),
-                    "rule 15");
+                                {draft.name()}));
 }
 
 void confirmDataLoss(GuestDraft &draft, const char *what)

@@ -64,7 +64,8 @@ std::variant<ClusterProfile, int> profileFromMachines(const QStringList &address
                              .identityFile = identity};
         first.elevation = first.user == u"root" ? Elevation::None : Elevation::Sudo;
         if (profileValidationError({.name = u"new"_s, .machines = {first}}))
-            return wrongUsage(Message::tr("“%1” is not an address or a host name.", {text}), "add");
+            return wrongUsage(Message::tr("“%1” is not an address or a host name.", {text}),
+                              "cluster");
         first.name = NodeName(written.host);
         const Expected<Discovery> found = discover(first, hostKeys);
         if (!found)
@@ -110,21 +111,21 @@ namespace
 {
 int runAdd(const CommandLine &line)
 {
-    QStringList rest = line.operands();
+    const QStringList addresses = line.arguments("ADDRESS");
     const QStringList hostKeys = line.values(hostKeyOption);
-    if (const std::optional<int> wrong = checkFingerprints(hostKeys, "add"))
+    if (const std::optional<int> wrong = checkFingerprints(hostKeys, "cluster"))
         return *wrong;
     const std::optional<QString> identity = line.value(identityOption);
     const std::optional<QString> role = line.value(roleOption);
     const QStringList roles{u"observer"_s, u"operator"_s, u"administrator"_s};
-    if (rest.size() < 2 || rest.size() > 3 || !roles.contains(role.value_or(roles.first())))
-        return wrongUsage(Message::tr("expected a NAME, one or two addresses, and a valid role"),
-                          "add");
-    const QString name = rest.takeFirst();
+    if (!roles.contains(role.value_or(roles.first())))
+        return wrongUsage(Message::tr("%1 is one of: %2", {u"ROLE"_s, roles.join(u", "_s)}),
+                          "cluster");
+    const QString name = line.argument("CLUSTER");
     if (QFileInfo::exists(profilePath(name)))
         return ended(NotAllowed, Message::tr("A cluster named %1 already exists.", {name}));
     std::variant<ClusterProfile, int> found = profileFromMachines(
-        rest, identity ? QFileInfo(*identity).absoluteFilePath() : QString(), hostKeys);
+        addresses, identity ? QFileInfo(*identity).absoluteFilePath() : QString(), hostKeys);
     if (const int *failed = std::get_if<int>(&found))
         return *failed;
     auto &profile = std::get<ClusterProfile>(found);
@@ -134,23 +135,21 @@ int runAdd(const CommandLine &line)
         return ended(BadInput, saved.error().what);
     printMessage(Message::tr("Cluster %1 was saved to %2", {name, profilePath(name)}));
     // Discovery logs in to the given addresses only. The cluster is added even if the others fail.
-    if (!hostKeys.isEmpty() && profile.machines.size() > rest.size())
+    if (!hostKeys.isEmpty() && profile.machines.size() > addresses.size())
         trustMachines(profile, hostKeys);
     return Done;
 }
 
 int runTrust(const CommandLine &line)
 {
-    const QStringList &arguments = line.operands();
-    if (arguments.size() < 2)
-        return wrongUsage(Message::tr("expected a CLUSTER and at least one FINGERPRINT"), "trust");
-    if (const std::optional<int> wrong = checkFingerprints(arguments.mid(1), "trust"))
+    const QStringList fingerprints = line.arguments("FINGERPRINT");
+    if (const std::optional<int> wrong = checkFingerprints(fingerprints, "cluster"))
         return *wrong;
     const std::variant<ClusterProfile, int> loaded
-        = loadProfileOrExitCode(arguments.first(), "trust");
+        = loadProfileOrExitCode(line.argument("CLUSTER"), "cluster");
     if (const int *wrong = std::get_if<int>(&loaded))
         return *wrong;
-    return trustMachines(std::get<ClusterProfile>(loaded), arguments.mid(1));
+    return trustMachines(std::get<ClusterProfile>(loaded), fingerprints);
 }
 } // namespace
 
@@ -167,34 +166,25 @@ std::optional<int> checkFingerprints(const QStringList &fingerprints, const char
     return std::nullopt;
 }
 
-Subcommand addSubcommand()
+QList<Form> addClusterForms()
 {
-    return {
-        .name = "add",
-        .run = runAdd,
-        .summary = QT_TRANSLATE_NOOP("Core", "add a cluster, or two new servers"),
-        .manual = "binomectl-setup",
-        .forms = {{"NAME ADDRESS",
-                   QT_TRANSLATE_NOOP("Core", "Discover and save the cluster of that node.")},
-                  {"NAME ADDRESS ADDRESS",
-                   QT_TRANSLATE_NOOP("Core", "Save two new servers for the setup command.")}},
-        .options = {identityOption, hostKeyOption, roleOption},
-        .notes = QT_TRANSLATE_NOOP(
-            "Core", "ADDRESS is [user@]host[:port]. The host may be an alias from ~/.ssh/config."),
-        .example = "add production root@10.0.0.11 --role operator"};
-}
-
-Subcommand trustSubcommand()
-{
-    return {.name = "trust",
-            .run = runTrust,
-            .summary = QT_TRANSLATE_NOOP("Core", "accept host keys by fingerprint"),
-            .manual = "binomectl-setup",
-            .forms
-            = {{"CLUSTER FINGERPRINT...",
-                QT_TRANSLATE_NOOP("Core",
-                                  "Save the unknown host key of each machine that has one of these "
-                                  "SHA256 fingerprints. A changed host key is never accepted.")}},
-            .example = "trust production SHA256:fingerprint"};
+    const QList<Option> options{identityOption, hostKeyOption, roleOption};
+    return {{"CLUSTER add ADDRESS",
+             QT_TRANSLATE_NOOP("Core", "Discover and save the cluster of that node."),
+             options,
+             runAdd,
+             {"add CLUSTER ADDRESS"}},
+            {"CLUSTER add ADDRESS ADDRESS",
+             QT_TRANSLATE_NOOP("Core", "Save two new servers for the setup command."),
+             options,
+             runAdd,
+             {"add CLUSTER ADDRESS ADDRESS"}},
+            {"CLUSTER trust FINGERPRINT...",
+             QT_TRANSLATE_NOOP("Core",
+                               "Save the unknown host key of each machine that has one of these "
+                               "SHA256 fingerprints. A changed host key is never accepted."),
+             QList<Option>{},
+             runTrust,
+             {"trust CLUSTER FINGERPRINT..."}}};
 }
 } // namespace Ctl

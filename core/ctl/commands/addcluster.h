@@ -10,8 +10,7 @@
 
 namespace Ctl
 {
-Subcommand addSubcommand();
-Subcommand trustSubcommand();
+QList<Form> addClusterForms(); // of the cluster command
 
 // Reports a malformed host key fingerprint, and returns the exit code for it.
 std::optional<int> checkFingerprints(const QStringList &fingerprints, const char *commandName);

@@ -7,6 +7,7 @@
 #include "core/clusterconf/fencedevicebmcs.h"
 #include "core/config/profilefile.h"
 #include "core/ctl/commandline.h"
+#include "core/ctl/commands/statelists.h"
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/output/jsonwriter.h"
@@ -171,58 +172,71 @@ int showBmc(const ClusterProfile &profile, const NodeName &node, bool json)
     return trouble ? ended(NotWell, trouble->what) : Done;
 }
 
-int runBmc(const CommandLine &line)
+int runBmcImport(const CommandLine &line)
 {
-    const QStringList &operands = line.operands();
-    const bool json = line.has(jsonOption);
-    const bool shows = operands.value(2) == u"show";
-    const bool imports = operands.size() == 2 && operands.at(1) == u"import";
-    const bool takesValue = operands.value(2) == u"set" || operands.value(2) == u"trust";
-    if (!imports && !(shows && operands.size() == 3) && !(takesValue && operands.size() == 4))
-        return wrongUsage(
-            Message::tr("expected a CLUSTER, then import, or a NODE and show, set or trust"),
-            "bmc");
-    const std::variant<ClusterProfile, int> loaded = loadProfileOrExitCode(operands.at(0), "bmc");
+    const QString cluster = line.argument("CLUSTER");
+    const std::variant<ClusterProfile, int> loaded = loadProfileOrExitCode(cluster, "bmc");
+    if (const int *wrong = std::get_if<int>(&loaded))
+        return *wrong;
+    return importBmcs(std::get<ClusterProfile>(loaded), profileFileOf(cluster));
+}
+
+int runOnNodeBmc(const CommandLine &line)
+{
+    const QString cluster = line.argument("CLUSTER");
+    const std::variant<ClusterProfile, int> loaded = loadProfileOrExitCode(cluster, "bmc");
     if (const int *wrong = std::get_if<int>(&loaded))
         return *wrong;
     const auto &profile = std::get<ClusterProfile>(loaded);
-    if (imports)
-        return importBmcs(profile, profileFileOf(operands.at(0)));
-    const ProfileMachine *machine = findMachineByName(profile.machines, operands.at(1));
+    const QString node = line.argument("NODE");
+    const ProfileMachine *machine = findMachineByName(profile.machines, node);
     if (!machine || machine->kind != ProfileMachineKind::Node)
-        return wrongUsage(Message::tr("%1 is not a node of this cluster", {operands.at(1)}), "bmc");
-    if (shows)
-        return showBmc(profile, machine->name, json);
-    if (operands.at(2) == u"trust")
-        return trustCertificate(*machine, operands.at(3));
-    return saveBmcs(profile, profileFileOf(operands.at(0)), {{machine->name, operands.at(3)}});
+        return wrongUsage(Message::tr("%1 is not a node of this cluster", {node}), "bmc");
+    const QString action = line.operands().at(1);
+    if (action == u"trust")
+        return trustCertificate(*machine, line.argument("FINGERPRINT"));
+    if (action == u"set")
+        return saveBmcs(profile, profileFileOf(cluster),
+                        {{machine->name, line.argument("ADDRESS")}});
+    return showBmc(profile, machine->name, line.has(jsonOption));
 }
 } // namespace
 
 Subcommand bmcSubcommand()
 {
+    const QList<Option> json{jsonOption};
+    const QList<Option> none;
     return {.name = "bmc",
-            .run = runBmc,
             .summary = QT_TRANSLATE_NOOP("Core", "configure a BMC, or show its sensors and events"),
             .manual = "binomectl-fence",
             .forms
-            = {{"CLUSTER import",
+            = {{"CLUSTER [list]",
+                QT_TRANSLATE_NOOP("Core", "List the BMC and the power state of each node."), json,
+                listBmcs},
+               {"CLUSTER import",
                 QT_TRANSLATE_NOOP("Core",
                                   "Take the missing BMC addresses from Pacemaker's fence devices."),
-                QList<Option>{}},
-               {"CLUSTER NODE show",
-                QT_TRANSLATE_NOOP("Core", "Print the server's identity, sensors and event log.")},
-               {"CLUSTER NODE set ADDRESS",
+                none, runBmcImport},
+               {"CLUSTER show NODE",
+                QT_TRANSLATE_NOOP("Core", "Print the server's identity, sensors and event log."),
+                json,
+                runOnNodeBmc,
+                {"bmc CLUSTER NODE show"}},
+               {"CLUSTER set NODE ADDRESS",
                 QT_TRANSLATE_NOOP("Core",
                                   "Save login@host[:port], whose protocol is detected, or "
                                   "redfish://login@host[:port]."),
-                QList<Option>{}},
-               {"CLUSTER NODE trust FINGERPRINT",
+                none,
+                runOnNodeBmc,
+                {"bmc CLUSTER NODE set ADDRESS"}},
+               {"CLUSTER trust NODE FINGERPRINT",
                 QT_TRANSLATE_NOOP("Core",
                                   "Pin the SHA-256 fingerprint of a Redfish BMC's certificate, and "
                                   "replace an earlier one."),
-                QList<Option>{}}},
-            .options = {jsonOption},
-            .example = "bmc production node1 set redfish://admin@10.0.0.21"};
+                none,
+                runOnNodeBmc,
+                {"bmc CLUSTER NODE trust FINGERPRINT"}}},
+            .options = json,
+            .example = "bmc production set node1 redfish://admin@10.0.0.21"};
 }
 } // namespace Ctl

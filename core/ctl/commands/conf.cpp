@@ -4,16 +4,20 @@
 
 #include "core/base/wideencoding.h"
 #include "core/clusterconf/rollback.h"
+#include "core/clusterconf/secretmask.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commandline.h"
 #include "core/ctl/commands/confdiff.h"
 #include "core/ctl/commands/confhistory.h"
+#include "core/ctl/commands/confversions.h"
 #include "core/ctl/console.h"
 #include "core/stack/stacks.h"
 
 #include <QFile>
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace Ctl
 {
@@ -134,84 +138,129 @@ QByteArray recodeToUtf8(const QByteArray &bytes)
         .toUtf8();
 }
 
-int runConfAction(const CommandLine &line, bool byFile, MakePlanner (*make)(const ConfCall &call))
+// `conf show` masks the passwords. Activating its output would break fencing.
+bool hasMaskedPassword(const QByteArray &bytes)
 {
-    const QStringList arguments = line.operands().mid(1);
+    const QString mask = QStringLiteral("***");
+    const Expected<Document> document = Document::fromBytes(bytes);
+    if (!document) {
+        const QString text = QString::fromLatin1(bytes);
+        return std::ranges::any_of(secretRanges(text), [&](const TextRange &range) {
+            return text.mid(range.start, range.size) == mask;
+        });
+    }
+    // A rollback leaves masks in comments, where they are harmless.
+    for (const ConfElement &element : document->elements()) {
+        for (const ConfAttribute &attribute : element.attributes) {
+            if (isSecret(attribute.name) && attribute.value == mask)
+                return true;
+        }
+    }
+    return false;
+}
+
+template <MakePlanner (*make)(const ConfCall &call)> int runConfAction(const CommandLine &line)
+{
     ActionOptions options = actionOptionsOf(line);
-    options.cluster = arguments.value(0);
-    if (arguments.size() != 2)
-        return wrongUsage(byFile ? Message::tr("expected CLUSTER and FILE")
-                                 : Message::tr("expected CLUSTER and VERSION"),
-                          "conf");
     const std::variant<ClusterProfile, int> profile
-        = loadProfileOrExitCode(arguments.at(0), "conf");
+        = loadProfileOrExitCode(options.cluster, "conf");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
-    ConfCall call{std::get<ClusterProfile>(profile), arguments.at(1), {}};
-    QFile file(call.second);
-    if (byFile && !file.open(QIODevice::ReadOnly)) {
-        printErrorLine(file.fileName() + QStringLiteral(": ") + file.errorString());
-        return BadInput;
-    }
-    constexpr qsizetype utf16CodeUnitSize = 2;
-    if (byFile)
+    ConfCall call{std::get<ClusterProfile>(profile), line.operands().last(), {}};
+    if (!line.arguments("FILE").isEmpty()) {
+        QFile file(call.second);
+        if (!file.open(QIODevice::ReadOnly)) {
+            printErrorLine(file.fileName() + QStringLiteral(": ") + file.errorString());
+            return BadInput;
+        }
+        constexpr qsizetype utf16CodeUnitSize = 2;
         call.text = recodeToUtf8(file.read(utf16CodeUnitSize * largestClusterConf + 1));
+    }
+    if (hasMaskedPassword(call.text))
+        return ended(BadInput,
+                     Message::tr("%1 contains a masked password. Replace each *** with the real "
+                                 "password",
+                                 {call.second}));
     options.fencePaths = make != confRescuePlanner; // needed to predict Failover after the change
     return runAction(call.profile, options, make(call), "conf");
 }
 
-int runConf(const CommandLine &line)
+int runConfShow(const CommandLine &line)
 {
-    const QStringList &arguments = line.operands();
-    if (arguments.value(0) == QStringLiteral("activate"))
-        return runConfAction(line, true, activateFilePlanner);
-    if (arguments.value(0) == QStringLiteral("rescue"))
-        return runConfAction(line, true, confRescuePlanner);
-    if (arguments.value(0) == QStringLiteral("rollback"))
-        return runConfAction(line, false, confRollbackPlanner);
-    if (arguments.value(0) == QStringLiteral("diff"))
-        return diffConf(arguments.mid(1), line.has(jsonOption));
-    if (arguments.value(0) == QStringLiteral("history"))
-        return runConfHistory(line);
-    return wrongUsage(Message::tr("missing or unknown conf subcommand"), "conf");
+    return showVersion(line.argument("CLUSTER"),
+                       line.arguments("VERSION").value(0, QStringLiteral("committed")));
+}
+
+int runVersionDiff(const CommandLine &line)
+{
+    return diffVersions(line.argument("CLUSTER"), line.argument("FROM"), line.argument("TO"),
+                        line.has(jsonOption));
+}
+
+int runFileDiff(const CommandLine &line)
+{
+    return diffFiles(line.arguments("FILE"), line.has(jsonOption));
+}
+
+QList<Form> confForms()
+{
+    const QList<Option> json{jsonOption};
+    return {{"CLUSTER [history]",
+             QT_TRANSLATE_NOOP("Core", "List the recorded versions."),
+             QList<Option>{offlineOption, jsonOption},
+             runConfHistory,
+             {"conf history CLUSTER", "conf CLUSTER list"}},
+            {"CLUSTER show [VERSION]",
+             QT_TRANSLATE_NOOP(
+                 "Core",
+                 "Print the committed configuration, or another version. Passwords are masked."),
+             QList<Option>{}, runConfShow},
+            {"CLUSTER diff FROM TO",
+             QT_TRANSLATE_NOOP("Core", "Compare two versions of the configuration."),
+             json,
+             runVersionDiff,
+             {"conf diff CLUSTER FROM TO"}},
+            {"CLUSTER activate FILE",
+             QT_TRANSLATE_NOOP(
+                 "Core", "Validate FILE on a node, activate it, and verify it on every member."),
+             withActionOptions(),
+             runConfAction<activateFilePlanner>,
+             {"conf activate CLUSTER FILE"}},
+            {"CLUSTER rollback VERSION",
+             QT_TRANSLATE_NOOP("Core",
+                               "Activate an earlier version, with the next version number and the "
+                               "nodes' current passwords."),
+             withActionOptions(),
+             runConfAction<confRollbackPlanner>,
+             {"conf rollback CLUSTER VERSION"}},
+            {"CLUSTER rescue FILE",
+             QT_TRANSLATE_NOOP("Core", "Restore FILE when no node has quorum."),
+             withActionOptions(),
+             runConfAction<confRescuePlanner>,
+             {"conf rescue CLUSTER FILE"}},
+            // The alias gives it precedence if the first file is named like an action.
+            {"diff FILE FILE",
+             QT_TRANSLATE_NOOP("Core",
+                               "Compare two files by line and by meaning. Passwords are masked."),
+             json,
+             runFileDiff,
+             {"conf diff FILE FILE"}}};
 }
 } // namespace
 
 Subcommand confSubcommand()
 {
-    return {
-        .name = "conf",
-        .run = runConf,
-        .summary = QT_TRANSLATE_NOOP("Core", "compare, activate and list versions of cluster.conf"),
-        .manual = "binomectl-conf",
-        .forms
-        = {{"diff FILE FILE",
-            QT_TRANSLATE_NOOP("Core",
-                              "Compare two files by line and by meaning. Passwords are masked."),
-            QList<Option>{jsonOption}},
-           {"diff CLUSTER FROM TO",
-            QT_TRANSLATE_NOOP("Core", "Compare two versions of the configuration."),
-            QList<Option>{jsonOption}},
-           {"history CLUSTER", QT_TRANSLATE_NOOP("Core", "List the recorded versions."),
-            QList<Option>{offlineOption, jsonOption}},
-           {"activate CLUSTER FILE",
-            QT_TRANSLATE_NOOP(
-                "Core", "Validate FILE on a node, activate it, and verify it on every member."),
-            withActionOptions()},
-           {"rollback CLUSTER VERSION",
-            QT_TRANSLATE_NOOP("Core",
-                              "Activate an earlier version, with the next version number and the "
-                              "nodes' current passwords."),
-            withActionOptions()},
-           {"rescue CLUSTER FILE",
-            QT_TRANSLATE_NOOP("Core", "Restore FILE when no node has quorum."),
-            withActionOptions()}},
-        .options = withActionOptions({offlineOption}),
-        .notes = QT_TRANSLATE_NOOP(
-            "Core",
-            "FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, "
-            "local, pending, one of these on a given node (node2:local), or a file."),
-        .example = "conf diff production committed new.conf",
-        .acceptsDash = true};
+    return {.name = "conf",
+            .summary
+            = QT_TRANSLATE_NOOP("Core", "show, change and roll back the cluster configuration"),
+            .manual = "binomectl-conf",
+            .forms = confForms(),
+            .options = withActionOptions({offlineOption}),
+            .notes = QT_TRANSLATE_NOOP(
+                "Core",
+                "FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, "
+                "local, pending, one of these on a given node (node2:local), or a file."),
+            .example = "conf production diff committed new.conf",
+            .acceptsDash = true};
 }
 } // namespace Ctl

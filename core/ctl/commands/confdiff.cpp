@@ -5,7 +5,6 @@
 #include "core/base/terminal.h"
 #include "core/clusterconf/maskedlines.h"
 #include "core/clusterconf/meaning.h"
-#include "core/ctl/commands/confversions.h"
 #include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/output/jsonwriter.h"
@@ -185,13 +184,8 @@ int compareSides(const ConfSide &before, const ConfSide &after, bool json)
     return code;
 }
 
-int diffConf(const QStringList &names, bool json)
+int diffFiles(const QStringList &names, bool json)
 {
-    if (names.size() == 3)
-        return diffVersions(names[0], names[1], names[2], json);
-    if (names.size() != 2)
-        return wrongUsage(Message::tr("diff takes two files, or a cluster and two of its versions"),
-                          "conf");
     QList<ConfSide> sides;
     for (const QString &name : names) {
         const Expected<QByteArray> input = readInput(name);

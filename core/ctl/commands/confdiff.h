@@ -19,5 +19,5 @@ ConfSide confSide(const QString &name, const QByteArray &bytes);
 // well-formed, compares only the lines, prints the reason to stderr and returns BadInput.
 int compareSides(const ConfSide &before, const ConfSide &after, bool json);
 
-int diffConf(const QStringList &names, bool json); // the operands after "conf diff"
+int diffFiles(const QStringList &names, bool json); // two files
 } // namespace Ctl

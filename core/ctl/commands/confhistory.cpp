@@ -145,13 +145,10 @@ int printConfHistory(const QString &cluster, bool json, const Expected<ConfVersi
 
 int runConfHistory(const CommandLine &line)
 {
-    const QStringList names = line.operands().mid(1);
     const bool json = line.has(jsonOption);
     const bool offline = line.has(offlineOption);
-    if (names.size() != 1)
-        return wrongUsage(Message::tr("expected one CLUSTER"), "conf");
     const std::variant<ClusterProfile, int> profile
-        = loadProfileOrExitCode(names.constFirst(), "conf");
+        = loadProfileOrExitCode(line.argument("CLUSTER"), "conf");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
     const ClusterProfile &known = std::get<ClusterProfile>(profile);

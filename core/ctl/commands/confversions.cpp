@@ -11,6 +11,9 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+#include <functional>
+
 namespace Ctl
 {
 namespace
@@ -87,24 +90,48 @@ int compareNamedVersions(const QList<Name> &names, ConfHistory &history, Session
     }
     return compareSides(sides[0], sides[1], json);
 }
-} // namespace
 
-int diffVersions(const QString &cluster, const QString &before, const QString &after, bool json)
+// Connects only if one of the names refers to a file on a node.
+int withConfSources(const QString &cluster, const QList<Name> &names,
+                    const std::function<int(ConfHistory &, Session *)> &use)
 {
     const std::variant<ClusterProfile, int> profile = loadProfileOrExitCode(cluster, "conf");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
     const ClusterProfile &known = std::get<ClusterProfile>(profile);
-    const QList<Name> names{Name(before), Name(after)};
-    if (!names[0].place && !names[1].place) {
+    if (std::ranges::none_of(names, [](const Name &name) { return name.place.has_value(); })) {
         ConfHistory history(confHistoryPath(known.name));
-        return compareNamedVersions(names, history, nullptr, json);
+        return use(history, nullptr);
     }
     OneCluster live(known);
     QObject::connect(&live, &OneCluster::ready, &live, [&] {
-        Session &session = live.session();
-        QCoreApplication::exit(compareNamedVersions(names, session.confHistory(), &session, json));
+        QCoreApplication::exit(use(live.session().confHistory(), &live.session()));
     });
     return QCoreApplication::exec();
+}
+} // namespace
+
+int diffVersions(const QString &cluster, const QString &before, const QString &after, bool json)
+{
+    const QList<Name> names{Name(before), Name(after)};
+    return withConfSources(cluster, names, [&](ConfHistory &history, Session *session) {
+        return compareNamedVersions(names, history, session, json);
+    });
+}
+
+int showVersion(const QString &cluster, const QString &version)
+{
+    const Name name(version);
+    return withConfSources(cluster, {name}, [&name](ConfHistory &history, Session *session) -> int {
+        const Expected<ConfVersions> versions = history.versions().result();
+        if (!versions)
+            return ended(NotWell, versions.error().what);
+        const std::variant<QByteArray, int> bytes
+            = loadVersionContents(name, *versions, history, session);
+        if (const int *wrong = std::get_if<int>(&bytes))
+            return *wrong;
+        printToStdout(confSide(name.text, redactedConf(std::get<QByteArray>(bytes)).text).text());
+        return Done;
+    });
 }
 } // namespace Ctl

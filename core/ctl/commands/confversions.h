@@ -8,4 +8,6 @@ namespace Ctl
 {
 // Compares stored versions, or the files currently on a cluster's nodes.
 int diffVersions(const QString &cluster, const QString &before, const QString &after, bool json);
+// Prints one such version, with its passwords masked.
+int showVersion(const QString &cluster, const QString &version);
 } // namespace Ctl

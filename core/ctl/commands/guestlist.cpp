@@ -37,8 +37,9 @@ GuestList::GuestList(const ClusterSnapshot &snapshot, const QDateTime &now)
 
 QStringList GuestList::rowOf(const GuestView &guest) const
 {
-    return {QString::number(guest.id),
-            guest.isContainer ? u"CT"_s : u"VM"_s,
+    const QString type = guest.isContainer ? u"CT"_s : u"VM"_s;
+    return {shortGuestName(guest.id, guest.name),
+            isIdFromGuestName(guest.id) ? u"-"_s : type, // a Pacemaker resource can be anything
             guest.name.text(),
             guestNodesText(guest),
             rendered(guestStateText(guest)),
@@ -133,42 +134,15 @@ QByteArray GuestList::document() const
     return json.document();
 }
 
-namespace
+int listGuests(const CommandLine &line)
 {
-int runGuests(const CommandLine &line)
-{
-    const QStringList &operands = line.operands();
-    const bool json = line.has(jsonOption);
-    if (operands.size() != 1)
-        return wrongUsage(Message::tr("expected one CLUSTER"), "guests");
-    return pollOnce(operands.at(0), "guests", [json](Session &session) -> int {
-        const SnapshotPtr snapshot = session.store().current();
-        if (const std::optional<int> refused = refuseOtherStacks(*snapshot))
-            return *refused;
-        const GuestList list(*snapshot, QDateTime::currentDateTimeUtc());
-        if (json)
+    return pollOnce(line.argument("CLUSTER"), "guest", [&line](Session &session) -> int {
+        const GuestList list(*session.store().current(), QDateTime::currentDateTimeUtc());
+        if (line.has(jsonOption))
             writeToTerminal(stdout, list.document());
         else
             printToStdout(list.text());
         return Done;
     });
-}
-} // namespace
-
-Subcommand guestsSubcommand()
-{
-    return {
-        .name = "guests",
-        .run = runGuests,
-        .summary = QT_TRANSLATE_NOOP("Core", "list Proxmox VE guests, their failures and backups"),
-        .manual = "binomectl-tasks",
-        .forms
-        = {{"CLUSTER",
-            QT_TRANSLATE_NOOP("Core",
-                              "List VMs, containers and templates, with the age of the last backup "
-                              "and the reason for each failed start, stop or migration.")}},
-        .options = {jsonOption},
-        .notes = QT_TRANSLATE_NOOP("Core", "Requires Proxmox VE 4 to 9."),
-        .example = "guests production"};
 }
 } // namespace Ctl

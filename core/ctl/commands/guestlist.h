@@ -8,10 +8,10 @@
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
 
-// `binomectl guests`. The JSON keys are a public interface; see binomectl-tasks(1).
+// `binomectl guest CLUSTER`. The JSON keys are a public interface; see binomectl-tasks(1).
 namespace Ctl
 {
-Subcommand guestsSubcommand();
+int listGuests(const CommandLine &line);
 
 class GuestList
 {

@@ -3,10 +3,12 @@
 #include "core/ctl/commands/hastatus.h"
 
 #include "core/base/terminal.h"
+#include "core/ctl/commands/statelists.h"
 #include "core/ctl/console.h"
 #include "core/ctl/output/statusjson.h"
 #include "core/ctl/output/texttable.h"
 #include "core/ctl/pollonce.h"
+#include "core/stack/pve/clustertasks.h"
 
 namespace Ctl
 {
@@ -107,8 +109,8 @@ int printHaStatus(const QString &cluster, bool json)
 {
     return pollOnce(cluster, "ha", [json](Session &session) -> int {
         const SnapshotPtr snapshot = session.store().current();
-        if (const std::optional<int> refused = refuseOtherStacks(*snapshot))
-            return *refused;
+        if (!isProxmoxVe4OrLater(*snapshot))
+            return printHaServices(*snapshot, json);
         const HaOverview overview = haOverviewOf(*snapshot);
         if (json)
             writeToTerminal(stdout, haStatusDocument(overview));

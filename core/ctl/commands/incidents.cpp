@@ -279,7 +279,8 @@ Subcommand incidentsSubcommand()
            {"CLUSTER watcher MACHINE",
             QT_TRANSLATE_NOOP("Core",
                               "Share incidents with other consoles through the machine that runs "
-                              "binomectl watch. The word none ends that.")}},
+                              "binomectl watch. The word none ends that.")},
+           {"CLUSTER exchange", nullptr}},
         .options = {offlineOption, formatOption, dataOption, hostKeyOption, jsonOption},
         .notes = QT_TRANSLATE_NOOP("Core", "ID is an ID from the list, or latest."),
         .example = "incidents production export latest report.pdf",

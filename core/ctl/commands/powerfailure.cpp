@@ -28,7 +28,7 @@ constexpr Option deadlineOption{
     QT_TRANSLATE_NOOP("Core", "The time left on the battery (60 to 14400).")};
 constexpr Option firstOption{"--first", "NODE", QT_TRANSLATE_NOOP("Core", "Stop this node first.")};
 
-constexpr auto powerFailureCommand = "power-failure";
+constexpr auto powerFailureCommand = "cluster";
 constexpr std::chrono::seconds shortestDeadline = 1min;
 constexpr std::chrono::seconds longestDeadline = 4h;
 constexpr auto powerOffDuration = 15s; // until the BMCs have confirmed it
@@ -134,11 +134,10 @@ std::function<void(const Message &)> writeFailureReporter()
 // Returns the exit code if the arguments are wrong.
 std::variant<PowerFailure, int> parsePowerFailureArguments(const CommandLine &line)
 {
-    const QStringList &operands = line.operands();
     const std::optional<QString> deadline = line.value(deadlineOption);
     const std::optional<QString> first = line.value(firstOption);
     ActionOptions options = actionOptionsOf(line);
-    if (!deadline || operands.size() != 1 || options.plan == options.yes)
+    if (!deadline || options.plan == options.yes)
         return wrongUsage(Message::tr("expected CLUSTER, --deadline and either --plan or --yes"),
                           powerFailureCommand);
     const std::chrono::seconds seconds(deadline->toInt());
@@ -148,7 +147,7 @@ std::variant<PowerFailure, int> parsePowerFailureArguments(const CommandLine &li
                         {qint64(shortestDeadline.count()), qint64(longestDeadline.count())}),
             powerFailureCommand);
     const std::variant<ClusterProfile, int> found
-        = loadProfileOrExitCode(operands.first(), powerFailureCommand);
+        = loadProfileOrExitCode(options.cluster, powerFailureCommand);
     if (const int *wrong = std::get_if<int>(&found))
         return *wrong;
     const auto &profile = std::get<ClusterProfile>(found);
@@ -175,22 +174,18 @@ int runPowerFailure(const CommandLine &line)
 }
 } // namespace
 
-Subcommand powerFailureSubcommand()
+Form powerFailureForm()
 {
-    return {.name = "power-failure",
-            .run = runPowerFailure,
-            .summary = QT_TRANSLATE_NOOP("Core", "shut the cluster down before a UPS runs out"),
-            .manual = "binomectl-fence",
-            .forms = {{"CLUSTER --deadline SECONDS --plan|--yes",
-                       QT_TRANSLATE_NOOP("Core",
-                                         "Stop the guests and both nodes in order. If that is "
-                                         "blocked or fails, shut the nodes down directly.")}},
-            .options = {deadlineOption, firstOption, planOption, yesOption, confirmOption,
-                        reasonOption, verbosePlanOption},
-            .notes = QT_TRANSLATE_NOOP(
+    return {.usage = "CLUSTER power-failure --deadline SECONDS --plan|--yes",
+            .help = QT_TRANSLATE_NOOP(
                 "Core",
-                "After two thirds of SECONDS, each node shuts itself down, even if it has lost "
-                "contact with this computer. Exit status 0 means that the ordered stop completed."),
-            .example = "power-failure production --deadline 300 --yes"};
+                "On battery, stop the guests and both nodes in order. If that is blocked or fails, "
+                "shut the nodes down directly. After two thirds of SECONDS, each node shuts itself "
+                "down, even if it has lost contact with this computer. Exit status 0 means that "
+                "the ordered stop completed."),
+            .only = QList<Option>{deadlineOption, firstOption, planOption, yesOption, confirmOption,
+                                  reasonOption, verbosePlanOption},
+            .run = runPowerFailure,
+            .aliases = {"power-failure CLUSTER"}};
 }
 } // namespace Ctl

@@ -8,5 +8,5 @@
 
 namespace Ctl
 {
-Subcommand powerFailureSubcommand();
+Form powerFailureForm(); // of the cluster command
 } // namespace Ctl

@@ -4,6 +4,7 @@
 
 #include "core/base/terminal.h"
 #include "core/ctl/commandline.h"
+#include "core/ctl/commands/statelists.h"
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/output/replicationreport.h"
@@ -62,7 +63,8 @@ int printReplication(const ClusterProfile &profile, bool json)
         if (json)
             writeToTerminal(stdout, replicationDocument(*snapshot, data, failover, now));
         else
-            printToStdout(replicationText(*snapshot, data, failover, now));
+            printToStdout(replicationText(*snapshot, data, failover, now)
+                          + drbdResourcesText(*snapshot));
         QCoreApplication::exit(replicationExitCode(*snapshot, data.state));
     });
     return QCoreApplication::exec();
@@ -87,19 +89,20 @@ int runReplication(const CommandLine &line)
 
 Subcommand replicationSubcommand()
 {
-    return {.name = "replication",
-            .run = runReplication,
-            .summary = QT_TRANSLATE_NOOP("Core", "list ZFS pools and replication jobs"),
-            .manual = "binomectl-replication",
-            .forms
-            = {{"CLUSTER",
-                QT_TRANSLATE_NOOP("Core",
-                                  "List the pools, the jobs, the guests that are not replicated, "
-                                  "and the age of each guest's data after the last failover.")}},
-            .options = {jsonOption},
-            .notes = QT_TRANSLATE_NOOP("Core",
-                                       "Requires Proxmox VE 4 to 9. Exit status 1 means that a job "
-                                       "or its pool needs attention."),
-            .example = "replication production"};
+    return {
+        .name = "replication",
+        .run = runReplication,
+        .summary = QT_TRANSLATE_NOOP("Core", "list ZFS pools, replication jobs and DRBD resources"),
+        .manual = "binomectl-replication",
+        .forms
+        = {{"CLUSTER",
+            QT_TRANSLATE_NOOP("Core",
+                              "List the pools, the jobs, the guests that are not replicated, "
+                              "and the age of each guest's data after the last failover.")}},
+        .options = {jsonOption},
+        .notes = QT_TRANSLATE_NOOP("Core",
+                                   "Exit status 1 means that replication needs attention. The JSON "
+                                   "covers only ZFS; for DRBD, use binomectl drbd CLUSTER --json."),
+        .example = "replication production"};
 }
 } // namespace Ctl

@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/risk.h"
 
+#include "core/base/terminal.h"
 #include "core/base/username.h"
 #include "core/config/profilefile.h"
 #include "core/ctl/commandline.h"
 #include "core/ctl/commands/incidentsources.h"
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
+#include "core/ctl/output/jsonwriter.h"
+#include "core/ctl/pollonce.h"
 #include "core/ctl/storedincidents.h"
 #include "core/incidents/acceptances.h"
 #include "core/model/prediction/designrisks.h"
@@ -18,6 +21,43 @@ using namespace Core;
 
 namespace
 {
+int printRisks(Session &session, bool json)
+{
+    if (const std::optional<int> refused = refuseUnreachable(*session.store().current()))
+        return *refused;
+    loadStoredIncidents(session);
+    const QList<Prediction> risks = session.monitor().view().health.designRisks;
+    if (json) {
+        const auto writeRisk = [](JsonWriter &to, const Prediction &risk) {
+            to.object({{"id", riskId(risk.failures)},
+                       {"accepted", risk.accepted},
+                       {"failure", rendered(sentenceOf(risk))},
+                       {"outcome", orNull(rendered(outcomeSummary(risk)))}});
+        };
+        JsonWriter document;
+        document.object({{"format", "risks"}, {"risks", listOf(risks, writeRisk)}});
+        writeToTerminal(stdout, document.document());
+        return Done;
+    }
+    for (const Prediction &risk : risks) {
+        const QString id = riskId(risk.failures);
+        printMessage(risk.accepted ? Message::tr("Risk %1 is accepted.", {id})
+                                   : Message::tr("Risk %1 is open.", {id}));
+        printToStdout(QStringLiteral("  %1\n  %2\n")
+                          .arg(rendered(sentenceOf(risk)), rendered(outcomeSummary(risk))));
+    }
+    if (risks.isEmpty())
+        printMessage(Message::tr("No design risk was found."));
+    return Done;
+}
+
+int listRisks(const CommandLine &line)
+{
+    return pollWithBmcs(line.argument("CLUSTER"), "risk", [&line](Session &session) {
+        return printRisks(session, line.has(jsonOption));
+    });
+}
+
 int runRisk(const CommandLine &line)
 {
     const QStringList &arguments = line.operands();
@@ -59,16 +99,19 @@ Subcommand riskSubcommand()
 {
     return {.name = "risk",
             .run = runRisk,
-            .summary = QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
+            .summary = QT_TRANSLATE_NOOP("Core", "list design risks, and accept or reopen them"),
             .manual = "binomectl",
             .forms
-            = {{"CLUSTER accept ID",
+            = {{"CLUSTER [list]", QT_TRANSLATE_NOOP("Core", "List the design risks and their IDs."),
+                QList<Option>{jsonOption}, listRisks},
+               {"CLUSTER accept ID",
                 QT_TRANSLATE_NOOP(
-                    "Core", "Keep the risk listed, but leave it out of the Failover verdict.")},
-               {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "Count the risk again.")}},
-            .notes = QT_TRANSLATE_NOOP("Core",
-                                       "The status command shows the ID of each risk. The problems "
-                                       "command can also record a reason."),
+                    "Core", "Keep the risk listed, but leave it out of the Failover verdict."),
+                QList<Option>{}},
+               {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "Count the risk again."),
+                QList<Option>{}}},
+            .options = {jsonOption},
+            .notes = QT_TRANSLATE_NOOP("Core", "The problems command can also record a reason."),
             .example = "risk production reopen ID"};
 }
 } // namespace Ctl

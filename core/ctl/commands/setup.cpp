@@ -265,19 +265,28 @@ Subcommand setupSubcommand()
     return {
         .name = "setup",
         .run = runSetup,
-        .summary = QT_TRANSLATE_NOOP("Core", "set up a cluster, or check its setup"),
+        .summary
+        = QT_TRANSLATE_NOOP("Core", "set up a cluster and its alerts; replace a node or a disk"),
         .manual = "binomectl-setup",
         .forms
-        = {{"CLUSTER check [STAGE]",
-            QT_TRANSLATE_NOOP("Core",
-                              "Report each stage and change nothing. Exit status 1 means that a "
-                              "stage is not done.")},
+        = {{.usage = "CLUSTER check [STAGE]",
+            .help
+            = QT_TRANSLATE_NOOP("Core",
+                                "Report each stage and change nothing. Exit status 1 means that a "
+                                "stage is not done."),
+            .aliases = {"setup CLUSTER"}},
            {"CLUSTER plan [STAGE]", QT_TRANSLATE_NOOP("Core", "Print the next plan.")},
            {"CLUSTER apply [STAGE]",
             QT_TRANSLATE_NOOP(
                 "Core",
                 "Run every remaining plan, including the fence tests and the failover drill, which "
                 "reboot nodes. With --json, run only the next one.")},
+           {"CLUSTER apply alerts",
+            QT_TRANSLATE_NOOP("Core",
+                              "Install the watcher, which sends alerts, on the machine that the "
+                              "profile names as watcher.")},
+           {"CLUSTER apply replace-disk --new-disk NODE:DEVICE",
+            QT_TRANSLATE_NOOP("Core", "Rebuild the DRBD volumes of a failed disk on a new one.")},
            {"CLUSTER undo STAGE", QT_TRANSLATE_NOOP("Core", "Revert one stage.")},
            {"CLUSTER runbook", QT_TRANSLATE_NOOP("Core", "Print all commands as Markdown.")},
            {"CLUSTER export",
@@ -287,6 +296,11 @@ Subcommand setupSubcommand()
             QList<Option>{validateOption}}},
         .options = withActionOptions(
             {pduPasswordOption, quorumServerOption, newDiskOption, hostKeyOption, validateOption}),
+        .notes
+        = QT_TRANSLATE_NOOP("Core",
+                            "To replace a node, install the new one with the same name and "
+                            "address, remove its old host key, and run binomectl setup CLUSTER "
+                            "apply. Then restore its storage and end its maintenance."),
         .example = "setup pair.json apply --bmc-password-file bmc.txt",
         .choicePlaceholder = "STAGE",
         .choices = stageIds};

@@ -55,46 +55,24 @@ struct SplitBrainOptions {
     std::optional<QString> discard, folder, save, giveUp;
     std::optional<QString> restore, drop, from;
     bool finish = false;
-    bool acknowledge = false;
     bool force = false;
 
-    bool actsOnResource() const { return discard || finish || acknowledge; }
     bool actsOnSavedCopy() const { return restore || drop; }
-    int actionCount() const
-    {
-        return int(discard.has_value()) + int(finish) + int(acknowledge) + int(restore.has_value())
-            + int(drop.has_value());
-    }
 };
 
 SplitBrainOptions splitBrainOptionsOf(const CommandLine &line)
 {
+    const QString action = line.operands().value(1);
+    const std::optional<QString> copy = line.argument("NAME");
     return {.discard = line.value(discardOption),
             .folder = line.value(folderOption),
             .save = line.value(saveOption),
             .giveUp = line.value(giveUpOption),
-            .restore = line.value(restoreOption),
-            .drop = line.value(dropOption),
+            .restore = action == u"restore" ? copy : std::nullopt,
+            .drop = action == u"drop" ? copy : std::nullopt,
             .from = line.value(fromOption),
-            .finish = line.has(finishOption),
-            .acknowledge = line.has(acknowledgeLossOption),
+            .finish = action == u"finish",
             .force = line.has(forceOption)};
-}
-
-// Returns an empty message if the combination of options is valid.
-Message splitBrainUsageError(const SplitBrainOptions &options, qsizetype operands)
-{
-    if (options.actionCount() > 1)
-        return Message::tr(
-            "give only one of --discard, --finish, --acknowledge, --restore and --drop");
-    if (operands != (options.actsOnResource() ? 2 : 1))
-        return Message::tr("expected CLUSTER, and a RESOURCE with --discard, --finish or "
-                           "--acknowledge");
-    if ((options.force || options.from) && !options.actsOnSavedCopy())
-        return Message::tr("--force and --from require --restore or --drop");
-    if (options.discard && options.discard->isEmpty())
-        return Message::tr("%1 requires a value", {u"--discard"_s});
-    return {};
 }
 
 // With --plan, interrupted audit log entries are not closed first, so they all count as ended here.
@@ -192,22 +170,59 @@ int showState(const ClusterProfile &profile, const QString &name, bool json)
 
 int runSplitBrain(const CommandLine &line)
 {
-    const QStringList &arguments = line.operands();
+    if (!line.form())
+        return wrongUsage(Message::tr("missing CLUSTER"), splitBrainCommand);
     const SplitBrainOptions options = splitBrainOptionsOf(line);
     ActionOptions action = actionOptionsOf(line);
-    if (const Message problem = splitBrainUsageError(options, arguments.size()); !problem.isEmpty())
-        return wrongUsage(problem, splitBrainCommand);
-    const QString &name = arguments.first();
+    if (line.operands().value(1) == u"repair" && options.discard.value_or(QString()).isEmpty())
+        return wrongUsage(Message::tr("--discard must name the node whose data is overwritten"),
+                          splitBrainCommand);
+    const QString name = line.argument("CLUSTER");
     const std::variant<ClusterProfile, int> profile
         = loadProfileOrExitCode(name, splitBrainCommand);
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
-    if (options.actionCount() == 0)
+    if (line.operands().value(1, u"list"_s) == u"list")
         return showState(std::get<ClusterProfile>(profile), name, action.json);
     action.epilogue = [name](const ClusterSnapshot &now) { return repairStateText(name, now); };
     return runAction(std::get<ClusterProfile>(profile), action,
-                     plannerOf(options, ResourceName(arguments.value(1)), action.plan),
+                     plannerOf(options, ResourceName(line.argument("RESOURCE")), action.plan),
                      splitBrainCommand);
+}
+
+QList<Form> splitBrainForms()
+{
+    const QList<Option> common
+        = withActionOptions({folderOption, saveOption, giveUpOption, leaveCopiesOption});
+    const QList<Option> forCopies = common + QList<Option>{fromOption, forceOption};
+    return {
+        {.usage = "CLUSTER [list]",
+         .help = QT_TRANSLATE_NOOP("Core",
+                                   "List split brains, unfinished repairs and saved copies. Exit "
+                                   "status 1 means that a resource is disconnected."),
+         .only = common},
+        {.usage = "CLUSTER repair RESOURCE --discard NODE",
+         .help = QT_TRANSLATE_NOOP("Core",
+                                   "Save the volumes of NODE, overwrite them from the other node, "
+                                   "and verify that the other node did not change."),
+         .only = common,
+         .aliases = {"split-brain CLUSTER RESOURCE --discard NODE"}},
+        {.usage = "CLUSTER finish RESOURCE",
+         .help = QT_TRANSLATE_NOOP("Core", "Resume an interrupted repair."),
+         .only = common,
+         .aliases = {"split-brain CLUSTER RESOURCE --finish"}},
+        {.usage = "CLUSTER acknowledge RESOURCE",
+         .help = QT_TRANSLATE_NOOP("Core", "Clear the warning about writes that DRBD discarded."),
+         .only = common,
+         .aliases = {"split-brain CLUSTER RESOURCE --acknowledge"}},
+        {.usage = "CLUSTER restore NAME",
+         .help = QT_TRANSLATE_NOOP("Core", "Restore a saved copy."),
+         .only = forCopies,
+         .aliases = {"split-brain CLUSTER --restore NAME"}},
+        {.usage = "CLUSTER drop NAME",
+         .help = QT_TRANSLATE_NOOP("Core", "Abandon a saved copy."),
+         .only = forCopies,
+         .aliases = {"split-brain CLUSTER --drop NAME"}}};
 }
 } // namespace
 
@@ -218,28 +233,14 @@ Subcommand splitBrainSubcommand()
             .summary
             = QT_TRANSLATE_NOOP("Core", "show and repair a split brain, and restore saved copies"),
             .manual = "binomectl-drbd",
-            .forms
-            = {{"CLUSTER",
-                QT_TRANSLATE_NOOP("Core",
-                                  "List split brains, unfinished repairs and saved copies. Exit "
-                                  "status 1 means that a resource is disconnected.")},
-               {"CLUSTER RESOURCE --discard NODE",
-                QT_TRANSLATE_NOOP("Core",
-                                  "Save the volumes of NODE, overwrite them from the other node, "
-                                  "and verify that the other node did not change.")},
-               {"CLUSTER RESOURCE --finish",
-                QT_TRANSLATE_NOOP("Core", "Resume an interrupted repair.")},
-               {"CLUSTER RESOURCE --acknowledge",
-                QT_TRANSLATE_NOOP("Core", "Clear the warning about writes that DRBD discarded.")},
-               {"CLUSTER --restore NAME", QT_TRANSLATE_NOOP("Core", "Restore a saved copy.")},
-               {"CLUSTER --drop NAME", QT_TRANSLATE_NOOP("Core", "Abandon a saved copy.")}},
+            .forms = splitBrainForms(),
             .options = withActionOptions({discardOption, folderOption, saveOption, giveUpOption,
-                                          leaveCopiesOption, finishOption, acknowledgeLossOption,
-                                          restoreOption, dropOption, fromOption, forceOption}),
+                                          leaveCopiesOption, fromOption, forceOption}),
             .notes = QT_TRANSLATE_NOOP(
                 "Core",
                 "A guest whose data was saved stays stopped until its copy is restored or dropped. "
                 "NAME is a guest ID or a volume. VOLUMES are GROUP/VOLUME, separated by commas."),
-            .example = "split-brain production r1 --discard node2 --plan"};
+            .example = "split-brain production repair r1 --discard node2 --plan",
+            .aliasOptions = {finishOption, acknowledgeLossOption, restoreOption, dropOption}};
 }
 } // namespace Ctl

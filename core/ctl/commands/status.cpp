@@ -147,10 +147,12 @@ Subcommand statusSubcommand()
             .run = runStatus,
             .summary = QT_TRANSLATE_NOOP("Core", "poll a cluster once and show its status"),
             .manual = "binomectl-status",
-            .forms = {{"CLUSTER",
-                       QT_TRANSLATE_NOOP("Core",
-                                         "Show the verdicts, machines and guests. Exit status: 0 "
-                                         "if healthy, 1 otherwise.")}},
+            .forms
+            = {{.usage = "CLUSTER",
+                .help = QT_TRANSLATE_NOOP("Core",
+                                          "Show the verdicts, machines and guests. Exit status: 0 "
+                                          "if healthy, 1 otherwise."),
+                .aliases = {"cluster CLUSTER status"}}},
             .options = {verboseStatusOption, jsonOption, watchOption, validateOption},
             .example = "status production --json"};
 }

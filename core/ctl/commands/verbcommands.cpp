@@ -3,212 +3,362 @@
 #include "core/ctl/commands/verbcommands.h"
 
 #include "core/ctl/actionoptions.h"
+#include "core/ctl/commands/drilllist.h"
+#include "core/ctl/commands/guestlist.h"
+#include "core/ctl/commands/hastatus.h"
+#include "core/ctl/commands/powerstatus.h"
+#include "core/ctl/commands/statelists.h"
+#include "core/ctl/commands/updatelist.h"
 #include "core/ctl/commands/verbs.h"
 
 namespace Ctl
 {
+using namespace Core;
+
 namespace
 {
+constexpr Option acknowledgeFenceOption{
+    "--acknowledge", "", QT_TRANSLATE_NOOP("Core", "Confirm to the cluster that NODE is down.")};
+constexpr Option emptyOption{"--empty", "NODE",
+                             QT_TRANSLATE_NOOP("Core", "Migrate all guests that run on NODE."),
+                             OptionKind::BeforeOperand};
+
+int runPowerStatus(const CommandLine &line)
+{
+    return printPowerStatus(line.argument("CLUSTER"), NodeName(line.argument("NODE")),
+                            line.has(jsonOption));
+}
+
+int runHaStatus(const CommandLine &line)
+{
+    return printHaStatus(line.argument("CLUSTER"), line.has(jsonOption));
+}
+
 QList<Form> nodeForms()
 {
+    using enum VerbKind;
     return {
-        {"CLUSTER maintenance NODE",
-         QT_TRANSLATE_NOOP("Core", "Move the guests off NODE and take it out of service.")},
-        {"CLUSTER end-maintenance NODE", QT_TRANSLATE_NOOP("Core", "Return NODE to service.")},
-        {"CLUSTER leave NODE", QT_TRANSLATE_NOOP("Core", "Stop the cluster services on NODE.")},
-        {"CLUSTER join NODE", QT_TRANSLATE_NOOP("Core", "Start the cluster services on NODE.")},
-        {"CLUSTER restart-services NODE",
+        {"CLUSTER [list]",
+         QT_TRANSLATE_NOOP("Core", "List the nodes with their membership, power and guests."),
+         QList<Option>{jsonOption},
+         listNodes,
+         {"nodes CLUSTER"}},
+        verbForm(Maintenance, "CLUSTER maintenance NODE",
+                 QT_TRANSLATE_NOOP("Core", "Move the guests off NODE and take it out of service."),
+                 {"node CLUSTER standby NODE"}),
+        verbForm(EndMaintenance, "CLUSTER end-maintenance NODE",
+                 QT_TRANSLATE_NOOP("Core", "Return NODE to service."),
+                 {"node CLUSTER unstandby|online NODE"}),
+        verbForm(EmptyNode, "CLUSTER evacuate NODE",
+                 QT_TRANSLATE_NOOP("Core", "Migrate all guests that run on NODE."),
+                 {"node CLUSTER migrateall NODE"}),
+        verbForm(RebootNode, "CLUSTER reboot NODE",
+                 QT_TRANSLATE_NOOP("Core", "Reboot or shut down NODE cleanly.")),
+        verbForm(ShutDownNode, "CLUSTER shutdown NODE",
+                 QT_TRANSLATE_NOOP("Core", "Reboot or shut down NODE cleanly.")),
+        verbForm(LeaveCluster, "CLUSTER leave NODE",
+                 QT_TRANSLATE_NOOP("Core", "Stop the cluster services on NODE.")),
+        verbForm(JoinCluster, "CLUSTER join NODE",
+                 QT_TRANSLATE_NOOP("Core", "Start the cluster services on NODE.")),
+        verbForm(RestartDaemons, "CLUSTER restart-services NODE",
+                 QT_TRANSLATE_NOOP(
+                     "Core", "Restart the cluster services to apply a configuration change.")),
+        verbForm(StopHa, "CLUSTER stop-rgmanager NODE",
+                 QT_TRANSLATE_NOOP("Core", "Stop or start only rgmanager (Proxmox VE 3).")),
+        verbForm(StartHa, "CLUSTER start-rgmanager NODE",
+                 QT_TRANSLATE_NOOP("Core", "Stop or start only rgmanager (Proxmox VE 3).")),
+        verbForm(Fence, "CLUSTER fence NODE",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Fence NODE from the other node, and check that it leaves the "
+                                   "cluster and either rejoins or stays off.")),
+        verbForm(AckFence, "CLUSTER confirm-fence NODE",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Use this only when fencing keeps failing and you have verified "
+                                   "that NODE is powered off.")),
+        verbForm(LowerVotes, "CLUSTER force-quorum NODE",
+                 QT_TRANSLATE_NOOP(
+                     "Core", "Set the expected votes to 1 on NODE. The other node must be off.")),
+        verbForm(RestoreVotes, "CLUSTER restore-quorum NODE",
+                 QT_TRANSLATE_NOOP("Core", "Undo force-quorum.")),
+    };
+}
+
+QList<Form> powerForms()
+{
+    using enum VerbKind;
+    return {
+        {"CLUSTER [list]",
+         QT_TRANSLATE_NOOP("Core", "List the BMC and the power state of each node."),
+         QList<Option>{jsonOption}, listBmcs},
+        {"CLUSTER status NODE",
+         QT_TRANSLATE_NOOP(
+             "Core",
+             "Query the BMC from this computer and from the other node, and show each result."),
+         QList<Option>{jsonOption},
+         runPowerStatus,
+         {"power CLUSTER NODE status"}},
+        verbForm(PowerOn, "CLUSTER on NODE",
+                 QT_TRANSLATE_NOOP("Core", "Power on, power off, or power off and on again.")),
+        verbForm(PowerOff, "CLUSTER off NODE",
+                 QT_TRANSLATE_NOOP("Core", "Power on, power off, or power off and on again.")),
+        verbForm(PowerCycle, "CLUSTER cycle NODE",
+                 QT_TRANSLATE_NOOP("Core", "Power on, power off, or power off and on again.")),
+        verbForm(PowerReset, "CLUSTER reset NODE", QT_TRANSLATE_NOOP("Core", "Reset a hung node.")),
+        verbForm(PowerSoft, "CLUSTER soft NODE",
+                 QT_TRANSLATE_NOOP("Core", "Press the power button.")),
+        verbForm(Identify, "CLUSTER identify NODE",
+                 QT_TRANSLATE_NOOP("Core", "Turn on the identification LED.")),
+    };
+}
+
+QList<Form> guestForms()
+{
+    using enum VerbKind;
+    return {
+        {"CLUSTER [list]",
          QT_TRANSLATE_NOOP("Core",
-                           "Restart the cluster services to apply a configuration change.")},
-        {"CLUSTER stop-rgmanager|start-rgmanager NODE",
-         QT_TRANSLATE_NOOP("Core", "Stop or start only rgmanager (Proxmox VE 3).")},
-        {"CLUSTER reboot|shutdown NODE",
-         QT_TRANSLATE_NOOP("Core", "Reboot or shut down NODE cleanly.")},
-        {"CLUSTER stop-both NODE",
-         QT_TRANSLATE_NOOP("Core", "Stop the guests and both nodes, NODE first.")},
-        {"CLUSTER cold-start NODE",
-         QT_TRANSLATE_NOOP("Core", "Power on both nodes. NODE, which stopped last, is first.")},
-        {"CLUSTER quorum-alone NODE",
-         QT_TRANSLATE_NOOP("Core",
-                           "Set the expected votes to 1 on NODE. The other node must be off.")},
-        {"CLUSTER quorum-restore NODE", QT_TRANSLATE_NOOP("Core", "Undo quorum-alone.")},
-        {"CLUSTER disarm-ha|arm-ha NODE",
-         QT_TRANSLATE_NOOP("Core", "Suspend or resume HA for the whole cluster.")},
-        {"CLUSTER refresh-packages NODE",
-         QT_TRANSLATE_NOOP("Core", "Download the package lists on both nodes.")},
-        {"CLUSTER update-both NODE",
-         QT_TRANSLATE_NOOP("Core", "Upgrade each node in turn, NODE first, or resume an update.")},
-        {"CLUSTER abandon-update NODE", QT_TRANSLATE_NOOP("Core", "Forget an unfinished update.")},
-        {"CLUSTER test-power-loss NODE",
-         QT_TRANSLATE_NOOP("Core", "Test failover: cut the power of NODE, then bring it back.")},
-        {"CLUSTER test-network-loss NODE",
-         QT_TRANSLATE_NOOP("Core", "Test failover: cut the network of NODE, then bring it back.")},
-        {"CLUSTER test-quorum-loss",
-         QT_TRANSLATE_NOOP("Core", "Disconnect the quorum server briefly.")},
+                           "List VMs, containers and templates, with the age of the last backup "
+                           "and the reason for each failed start, stop or migration."),
+         QList<Option>{jsonOption},
+         listGuests,
+         {"guests CLUSTER", "resource CLUSTER"}},
+        verbForm(Migrate, "CLUSTER migrate VMID [NODE]",
+                 QT_TRANSLATE_NOOP("Core", "Migrate a guest to NODE, or to the other node."),
+                 {"guest CLUSTER move VMID [NODE]", "resource CLUSTER move VMID [NODE]"}),
+        verbForm(
+            StartGuest, "CLUSTER start VMID",
+            QT_TRANSLATE_NOOP("Core", "Start or cleanly shut down a guest that is not under HA.")),
+        verbForm(
+            ShutdownGuest, "CLUSTER shutdown VMID",
+            QT_TRANSLATE_NOOP("Core", "Start or cleanly shut down a guest that is not under HA.")),
+        verbForm(StopGuest, "CLUSTER stop VMID",
+                 QT_TRANSLATE_NOOP("Core", "Force a guest off, or reset it.")),
+        verbForm(ResetGuest, "CLUSTER reset VMID",
+                 QT_TRANSLATE_NOOP("Core", "Force a guest off, or reset it.")),
+        verbForm(
+            TakeOverGuest, "CLUSTER take-over VMID",
+            QT_TRANSLATE_NOOP(
+                "Core", "Start a guest of a failed node on the other one (Proxmox VE 4 to 9).")),
+        verbForm(Replicate, "CLUSTER replicate VMID",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Run the replication job of a guest now (Proxmox VE 4 to 9).")),
+        verbForm(ProtectGuest, "CLUSTER protect VMID...",
+                 QT_TRANSLATE_NOOP(
+                     "Core",
+                     "Replicate guests and put them under HA, or undo that (Proxmox VE 4 to 9).")),
+        verbForm(UnprotectGuest, "CLUSTER unprotect VMID...",
+                 QT_TRANSLATE_NOOP(
+                     "Core",
+                     "Replicate guests and put them under HA, or undo that (Proxmox VE 4 to 9).")),
     };
 }
 
 QList<Form> haForms()
 {
+    using enum VerbKind;
     return {
+        {"CLUSTER [list]", QT_TRANSLATE_NOOP("Core", "List the HA services."),
+         QList<Option>{jsonOption}, listHaServices},
         {"CLUSTER status",
-         QT_TRANSLATE_NOOP("Core", "Show the HA state and rules (Proxmox VE 4 to 9)."),
-         QList<Option>{jsonOption}},
-        {"CLUSTER enable VMID [NODE]", QT_TRANSLATE_NOOP("Core", "Start an HA guest.")},
-        {"CLUSTER disable VMID",
-         QT_TRANSLATE_NOOP("Core", "Stop an HA guest and keep it stopped.")},
-        {"CLUSTER relocate VMID [NODE]",
-         QT_TRANSLATE_NOOP("Core", "Stop an HA guest and start it on the other node.")},
-        {"CLUSTER restart VMID",
-         QT_TRANSLATE_NOOP("Core", "Restart an HA guest on the same node (Proxmox VE 3).")},
-        {"CLUSTER freeze|thaw VMID",
-         QT_TRANSLATE_NOOP("Core", "Suspend or resume the monitoring and recovery of a guest.")},
-        {"CLUSTER recover VMID", QT_TRANSLATE_NOOP("Core", "Reset a failed HA service.")},
-        {"CLUSTER clear VMID",
-         QT_TRANSLATE_NOOP("Core", "Remove the constraints left by earlier moves (Pacemaker).")},
-        {"CLUSTER start|shutdown VMID",
-         QT_TRANSLATE_NOOP("Core", "Start or cleanly shut down a guest that is not under HA.")},
-        {"CLUSTER stop|reset VMID", QT_TRANSLATE_NOOP("Core", "Force a guest off, or reset it.")},
-        {"CLUSTER take-over VMID",
-         QT_TRANSLATE_NOOP("Core",
-                           "Start a guest of a failed node on the other one (Proxmox VE 4 to 9).")},
-        {"CLUSTER add|remove VMID",
-         QT_TRANSLATE_NOOP("Core", "Put a guest under HA, or take it out (Proxmox VE 4 to 9).")},
-        {"CLUSTER protect|unprotect VMID...",
          QT_TRANSLATE_NOOP(
-             "Core", "Replicate guests and put them under HA, or undo that (Proxmox VE 4 to 9).")},
+             "Core",
+             "Show the HA manager and its rules on Proxmox VE 4 to 9, and the services elsewhere."),
+         QList<Option>{jsonOption}, runHaStatus},
+        verbForm(EnableService, "CLUSTER enable VMID [NODE]",
+                 QT_TRANSLATE_NOOP("Core", "Start an HA guest.")),
+        verbForm(DisableService, "CLUSTER disable VMID",
+                 QT_TRANSLATE_NOOP("Core", "Stop an HA guest and keep it stopped.")),
+        verbForm(Relocate, "CLUSTER relocate VMID [NODE]",
+                 QT_TRANSLATE_NOOP("Core", "Stop an HA guest and start it on the other node.")),
+        verbForm(RestartService, "CLUSTER restart VMID",
+                 QT_TRANSLATE_NOOP("Core", "Restart an HA guest on the same node (Proxmox VE 3).")),
+        verbForm(
+            FreezeService, "CLUSTER freeze VMID",
+            QT_TRANSLATE_NOOP("Core", "Suspend or resume the monitoring and recovery of a guest."),
+            {"ha CLUSTER unmanage VMID"}),
+        verbForm(
+            ThawService, "CLUSTER thaw VMID",
+            QT_TRANSLATE_NOOP("Core", "Suspend or resume the monitoring and recovery of a guest."),
+            {"ha CLUSTER unfreeze|manage VMID"}),
+        verbForm(RecoverService, "CLUSTER recover VMID",
+                 QT_TRANSLATE_NOOP("Core", "Reset a failed HA service."),
+                 {"ha CLUSTER cleanup VMID"}),
+        verbForm(
+            ClearBans, "CLUSTER clear VMID",
+            QT_TRANSLATE_NOOP("Core", "Remove the constraints left by earlier moves (Pacemaker).")),
+        verbForm(
+            ManageGuest, "CLUSTER add VMID",
+            QT_TRANSLATE_NOOP("Core", "Put a guest under HA, or take it out (Proxmox VE 4 to 9).")),
+        verbForm(
+            ReleaseGuest, "CLUSTER remove VMID",
+            QT_TRANSLATE_NOOP("Core", "Put a guest under HA, or take it out (Proxmox VE 4 to 9).")),
+        verbForm(DisarmHa, "CLUSTER disarm",
+                 QT_TRANSLATE_NOOP("Core", "Suspend or resume HA for the whole cluster."),
+                 {"ha CLUSTER disarm-ha"}),
+        verbForm(ArmHa, "CLUSTER arm",
+                 QT_TRANSLATE_NOOP("Core", "Suspend or resume HA for the whole cluster."),
+                 {"ha CLUSTER arm-ha"}),
+    };
+}
+
+QList<Form> updateForms()
+{
+    using enum VerbKind;
+    return {
+        {"CLUSTER [list]", QT_TRANSLATE_NOOP("Core", "List the pending packages of both nodes."),
+         QList<Option>{jsonOption}, listUpdates},
+        verbForm(RefreshPackages, "CLUSTER refresh",
+                 QT_TRANSLATE_NOOP("Core", "Download the package lists on both nodes.")),
+        verbForm(UpdateNodes, "CLUSTER apply [NODE]",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Upgrade each node in turn, NODE first, or resume an update.")),
+        verbForm(AbandonUpdate, "CLUSTER abandon",
+                 QT_TRANSLATE_NOOP("Core", "Forget an unfinished update.")),
+    };
+}
+
+QList<Form> drillForms()
+{
+    using enum VerbKind;
+    return {
+        {"CLUSTER [list]",
+         QT_TRANSLATE_NOOP("Core",
+                           "List the drills, with their last result in this computer's audit log."),
+         QList<Option>{jsonOption}, listDrills},
+        verbForm(
+            DrillPowerLoss, "CLUSTER power-loss NODE",
+            QT_TRANSLATE_NOOP("Core", "Test failover: cut the power of NODE, then bring it back.")),
+        verbForm(DrillNetworkLoss, "CLUSTER network-loss NODE",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Test failover: cut the network of NODE, then bring it back.")),
+        verbForm(DrillQuorumLoss, "CLUSTER quorum-loss",
+                 QT_TRANSLATE_NOOP("Core", "Disconnect the quorum server briefly.")),
     };
 }
 
 QList<Form> drbdForms()
 {
+    using enum VerbKind;
     return {
-        {"CLUSTER connect|disconnect RESOURCE NODE",
-         QT_TRANSLATE_NOOP("Core", "Connect to the peer, or disconnect from it.")},
-        {"CLUSTER pause-sync|resume-sync RESOURCE NODE",
-         QT_TRANSLATE_NOOP("Core", "Pause or resume a resync.")},
-        {"CLUSTER verify RESOURCE NODE", QT_TRANSLATE_NOOP("Core", "Compare both copies online.")},
-        {"CLUSTER repair RESOURCE NODE",
-         QT_TRANSLATE_NOOP("Core", "After a verify, copy the out-of-sync blocks to NODE.")},
-        {"CLUSTER invalidate RESOURCE NODE",
-         QT_TRANSLATE_NOOP("Core", "Discard the copy on NODE and resync it in full.")},
-        {"CLUSTER primary|secondary RESOURCE NODE",
-         QT_TRANSLATE_NOOP("Core", "Change the role of NODE.")},
-        {"CLUSTER attach|detach RESOURCE NODE",
-         QT_TRANSLATE_NOOP("Core", "Attach or detach the backing disk.")},
-        {"CLUSTER adjust RESOURCE NODE",
-         QT_TRANSLATE_NOOP("Core", "Apply the configuration file.")},
-        {"CLUSTER rate RESOURCE NODE [KIB]",
-         QT_TRANSLATE_NOOP("Core",
-                           "Set the resync rate in KiB/s until the next adjust. Without KIB, "
-                           "restore the configured rate.")},
+        {"CLUSTER [list]",
+         QT_TRANSLATE_NOOP("Core", "List the DRBD resources, as each node reports them."),
+         QList<Option>{jsonOption},
+         listDrbdResources,
+         {"drbd CLUSTER status"}},
+        verbForm(Connect, "CLUSTER connect RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Connect to the peer, or disconnect from it.")),
+        verbForm(Disconnect, "CLUSTER disconnect RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Connect to the peer, or disconnect from it.")),
+        verbForm(PauseSync, "CLUSTER pause-sync RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Pause or resume a resync.")),
+        verbForm(ResumeSync, "CLUSTER resume-sync RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Pause or resume a resync.")),
+        verbForm(Verify, "CLUSTER verify RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Compare both copies online.")),
+        verbForm(Repair, "CLUSTER repair RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "After a verify, copy the out-of-sync blocks to NODE.")),
+        verbForm(Invalidate, "CLUSTER invalidate RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Discard the copy on NODE and resync it in full.")),
+        verbForm(Primary, "CLUSTER primary RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Change the role of NODE.")),
+        verbForm(Secondary, "CLUSTER secondary RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Change the role of NODE.")),
+        verbForm(Attach, "CLUSTER attach RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Attach or detach the backing disk.")),
+        verbForm(Detach, "CLUSTER detach RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Attach or detach the backing disk.")),
+        verbForm(Adjust, "CLUSTER adjust RESOURCE NODE",
+                 QT_TRANSLATE_NOOP("Core", "Apply the configuration file.")),
+        verbForm(SetRate, "CLUSTER rate RESOURCE NODE [KIB]",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Set the resync rate in KiB/s until the next adjust. Without "
+                                   "KIB, restore the configured rate.")),
     };
 }
 } // namespace
 
-Subcommand fenceSubcommand()
+Subcommand nodeSubcommand()
 {
-    return {.name = "fence",
-            .run = runFence,
-            .summary = QT_TRANSLATE_NOOP("Core", "fence a node through the cluster"),
+    return {.name = "node",
+            .summary = QT_TRANSLATE_NOOP(
+                "Core", "list, drain, reboot and fence nodes; handle a node that is down"),
             .manual = "binomectl-fence",
-            .forms = {{"CLUSTER NODE",
-                       QT_TRANSLATE_NOOP("Core",
-                                         "Fence NODE from the other node, and check that it leaves "
-                                         "the cluster and either rejoins or stays off.")},
-                      {"CLUSTER NODE --acknowledge",
-                       QT_TRANSLATE_NOOP("Core",
-                                         "Use this only when fencing keeps failing and you have "
-                                         "verified that NODE is powered off.")}},
-            .options = withActionOptions({acknowledgeFenceOption}),
-            .example = "fence production node2 --plan"};
+            .forms = nodeForms(),
+            .options = withActionOptions(),
+            .notes = QT_TRANSLATE_NOOP(
+                "Core",
+                "If a node is down, binomectl problems CLUSTER shows the next step. binomectl "
+                "power CLUSTER on NODE starts it, and binomectl guest CLUSTER take-over VMID "
+                "recovers a guest that is not under HA. The words standby and unstandby are "
+                "accepted for maintenance. The available actions depend on the cluster type."),
+            .example = "node production maintenance node1 --plan",
+            .aliasOptions = {acknowledgeFenceOption, emptyOption}};
 }
 
 Subcommand powerSubcommand()
 {
-    return {
-        .name = "power",
-        .run = runPower,
-        .summary = QT_TRANSLATE_NOOP("Core", "control a machine's power through its BMC"),
-        .manual = "binomectl-fence",
-        .forms
-        = {{"CLUSTER NODE status",
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "Query the BMC from this computer and from the other node, and show each result."),
-            QList<Option>{jsonOption}},
-           {"CLUSTER NODE on|off|cycle",
-            QT_TRANSLATE_NOOP("Core", "Power on, power off, or power off and on again.")},
-           {"CLUSTER NODE reset", QT_TRANSLATE_NOOP("Core", "Reset a hung node.")},
-           {"CLUSTER NODE soft", QT_TRANSLATE_NOOP("Core", "Press the power button.")},
-           {"CLUSTER NODE identify", QT_TRANSLATE_NOOP("Core", "Turn on the identification LED.")}},
-        .options = withActionOptions(),
-        .notes = QT_TRANSLATE_NOOP("Core",
-                                   "Commands are sent from this computer, or from the other node "
-                                   "if that fails. A cluster member is never powered off."),
-        .example = "power production node2 on"};
-}
-
-Subcommand nodeSubcommand()
-{
-    return {.name = "node",
-            .run = runNode,
-            .summary
-            = QT_TRANSLATE_NOOP("Core", "manage node maintenance, membership and shutdown"),
+    return {.name = "power",
+            .summary = QT_TRANSLATE_NOOP("Core", "control a machine's power through its BMC"),
             .manual = "binomectl-fence",
-            .forms = nodeForms(),
+            .forms = powerForms(),
             .options = withActionOptions(),
-            .notes = QT_TRANSLATE_NOOP("Core", "The available actions depend on the cluster type."),
-            .example = "node production maintenance node1 --plan"};
+            .notes
+            = QT_TRANSLATE_NOOP("Core",
+                                "Commands are sent from this computer, or from the other node if "
+                                "that fails. A cluster member is never powered off."),
+            .example = "power production on node2"};
 }
 
-Subcommand migrateSubcommand()
+Subcommand guestSubcommand()
 {
-    return {.name = "migrate",
-            .run = runMigrate,
-            .summary = QT_TRANSLATE_NOOP("Core", "move running guests to the other node"),
+    return {.name = "guest",
+            .summary = QT_TRANSLATE_NOOP("Core", "list, migrate, start and stop guests"),
             .manual = "binomectl-migrate",
-            .forms = {{"CLUSTER VMID [NODE]",
-                       QT_TRANSLATE_NOOP("Core", "Migrate a guest to NODE, or to the other node.")},
-                      {"CLUSTER --empty NODE",
-                       QT_TRANSLATE_NOOP("Core", "Migrate all guests that run on NODE.")}},
-            .options = withActionOptions({emptyOption}),
-            .notes = QT_TRANSLATE_NOOP("Core", "On Pacemaker, VMID is the name of a resource."),
-            .example = "migrate production 101 --yes"};
+            .forms = guestForms(),
+            .options = withActionOptions(),
+            .notes = QT_TRANSLATE_NOOP("Core",
+                                       "On Pacemaker, VMID is the name of a resource. To start or "
+                                       "stop an HA guest, see binomectl ha --help."),
+            .example = "guest production migrate 101 --yes"};
 }
 
 Subcommand haSubcommand()
 {
     return {.name = "ha",
-            .run = runHa,
-            .summary = QT_TRANSLATE_NOOP("Core", "start and stop guests and their HA services"),
+            .summary = QT_TRANSLATE_NOOP("Core", "list and manage HA services; suspend HA"),
             .manual = "binomectl-migrate",
             .forms = haForms(),
             .options = withActionOptions(),
             .notes = QT_TRANSLATE_NOOP("Core", "On Pacemaker, VMID is the name of a resource."),
-            .example = "ha production protect 101 102"};
+            .example = "ha production disable 101 --plan"};
 }
 
-Subcommand replicateSubcommand()
+Subcommand updateSubcommand()
 {
-    return {.name = "replicate",
-            .run = runReplicate,
-            .summary = QT_TRANSLATE_NOOP("Core", "run the replication job of a guest now"),
-            .manual = "binomectl-replication",
-            .forms = {{"CLUSTER VMID",
-                       QT_TRANSLATE_NOOP("Core",
-                                         "Wait for a replication in progress, request a new one, "
-                                         "and check that the replica is newer.")}},
+    return {.name = "update",
+            .summary = QT_TRANSLATE_NOOP("Core", "list pending packages and update both nodes"),
+            .manual = "binomectl-cluster",
+            .forms = updateForms(),
             .options = withActionOptions(),
-            .notes = QT_TRANSLATE_NOOP("Core", "Requires Proxmox VE 4 to 9."),
-            .example = "replicate production 101 --yes"};
+            .notes
+            = QT_TRANSLATE_NOOP("Core", "The actions require Proxmox VE 4 to 9 or Pacemaker."),
+            .example = "update production apply --plan"};
+}
+
+Subcommand drillSubcommand()
+{
+    return {.name = "drill",
+            .summary = QT_TRANSLATE_NOOP("Core", "run a failover drill, and list the last results"),
+            .manual = "binomectl-cluster",
+            .forms = drillForms(),
+            .options = withActionOptions(),
+            .example = "drill production power-loss node2 --plan"};
 }
 
 Subcommand drbdSubcommand()
 {
     return {.name = "drbd",
-            .run = runDrbd,
-            .summary = QT_TRANSLATE_NOOP("Core", "manage a DRBD resource on one node"),
+            .summary = QT_TRANSLATE_NOOP("Core", "list and manage DRBD resources"),
             .manual = "binomectl-drbd",
             .forms = drbdForms(),
             .options = withActionOptions(),

@@ -6,11 +6,11 @@
 
 namespace Ctl
 {
-Subcommand fenceSubcommand();
-Subcommand powerSubcommand();
 Subcommand nodeSubcommand();
-Subcommand migrateSubcommand();
+Subcommand powerSubcommand();
+Subcommand guestSubcommand();
 Subcommand haSubcommand();
-Subcommand replicateSubcommand();
+Subcommand updateSubcommand();
+Subcommand drillSubcommand();
 Subcommand drbdSubcommand();
 } // namespace Ctl

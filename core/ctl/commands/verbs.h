@@ -2,22 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/error.h"
 #include "core/ctl/commandline.h"
+#include "core/plan/verbs.h"
 
-// The commands whose operands specify a single action.
+// The forms whose operands specify a single action.
 namespace Ctl
 {
-inline constexpr Option acknowledgeFenceOption{
-    "--acknowledge", "", QT_TRANSLATE_NOOP("Core", "Confirm to the cluster that NODE is down.")};
-inline constexpr Option emptyOption{
-    "--empty", "NODE", QT_TRANSLATE_NOOP("Core", "Migrate all guests that run on NODE."),
-    OptionKind::BeforeOperand};
+// The operands are among VMID, RESOURCE, NODE and KIB. The verb's own `usage`, which plans and
+// problems suggest, is added to the aliases.
+Form verbForm(Core::VerbKind kind, const char *usage, const char *help,
+              QByteArrayList aliases = {});
 
-int runFence(const CommandLine &line);
-int runPower(const CommandLine &line);
-int runNode(const CommandLine &line);
-int runMigrate(const CommandLine &line);
-int runHa(const CommandLine &line);
-int runReplicate(const CommandLine &line);
-int runDrbd(const CommandLine &line);
+// The request of a line whose form has a verb. The error is a usage error.
+tl::expected<Core::Verb, Core::Message> verbOf(const CommandLine &line);
 } // namespace Ctl

@@ -139,8 +139,7 @@ void takeOverPlainGuest(TakeoverDraft &draft)
         return draft.block("guest.managed",
                            Message::tr("%1 is under HA, so the HA manager recovers it. To take it "
                                        "over by hand, remove it from HA first",
-                                       {draft.name()}),
-                           "rule 15");
+                                       {draft.name()}));
     draft.plan.needs = UserRole::Administrator;
     checkStart(draft, draft.survivor);
     draft.requireTypedGuestId(true);

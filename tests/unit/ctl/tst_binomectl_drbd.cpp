@@ -88,9 +88,8 @@ void TstBinomectlDrbd::invalidArgumentsAreRejected_data()
 void TstBinomectlDrbd::invalidArgumentsAreRejected()
 {
     QFETCH(const QStringList, words);
-    const Ctl::Subcommand command = Ctl::subcommandNamed(words.first()).value_or(Ctl::Subcommand());
-    const Ctl::CommandLine line(command, words.mid(1));
-    QVERIFY(!line.error().isEmpty() || command.run(line) == Ctl::WrongUsage);
+    const Ctl::CommandLine line(words.first(), Ctl::subcommands(), words.mid(1));
+    QVERIFY(!line.error().isEmpty() || line.run() == Ctl::WrongUsage);
 }
 
 void TstBinomectlDrbd::invalidRepairOptionsAreExplained_data()
@@ -98,13 +97,16 @@ void TstBinomectlDrbd::invalidRepairOptionsAreExplained_data()
     QTest::addColumn<QString>("arguments");
     QTest::addColumn<QByteArray>("error");
     const std::pair<const char *, const char *> rows[]{
-        {"--restore 101 --drop 101", "only one of"},
-        {"r1 --acknowledge --finish", "only one of"},
-        {"r1 --discard node2 --restore 101", "only one of"},
-        {"--acknowledge", "expected CLUSTER"},
-        {"r1 --restore 101", "expected CLUSTER"},
-        {"r1 --discard node2 --force", "require --restore or --drop"},
-        {"--from node2", "require --restore or --drop"},
+        {"--restore 101 --drop 101", "--drop does not apply"},
+        {"r1 --acknowledge --finish", "--acknowledge does not apply"},
+        {"r1 --discard node2 --restore 101", "--restore does not apply"},
+        {"--acknowledge", "--acknowledge does not apply"},
+        {"r1 --restore 101", "accepts: list, repair, finish"},
+        {"r1 --discard node2 --force", "--force does not apply"},
+        {"--from node2", "--from does not apply"},
+        {"repair r1", "--discard must name the node"},
+        {"r1 --discard=", "--discard must name the node"},
+        {"finish r1 --discard node2", "--discard does not apply"},
         {"--restore", "--restore requires a value"},
         {"--drop", "--drop requires a value"},
         {"--drop 101 --from", "--from requires a value"}};

@@ -27,8 +27,13 @@ QString generatedSections(const QList<Subcommand> &commands, bool isMdoc)
     QStringList forms;
     QStringList options;
     for (const Subcommand &command : commands) {
-        for (const Form &form : command.forms)
+        for (const Form &form : command.forms) {
+            if (!form.help)
+                continue;
             forms << roffEscaped(formUsage(command, form));
+            for (const QString &alias : aliasUsages(command, form))
+                forms << u"    alias: "_s + roffEscaped(alias);
+        }
         for (const Option &option : command.options)
             options << (isMdoc ? u".It Li %1\n%2"_s : u".TP\n.B %1\n%2"_s)
                            .arg(roffEscaped(optionUsage(option)),

@@ -52,6 +52,13 @@ private slots:
                  qPrintable(text));
     }
 
+    void aCheckWithoutARuleCitesItsOwnId()
+    {
+        const QString text
+            = printed({.kind = VerbKind::StopGuest, .vmid = 100}, Ctl::Verbosity::Verbose);
+        QVERIFY2(text.contains(u"(guest.managed)"), qPrintable(text));
+    }
+
     void onlyVerbosePlansHaveRulesAndSafeStates()
     {
         using enum VerbKind;

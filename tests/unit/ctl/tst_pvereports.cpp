@@ -70,7 +70,7 @@ private slots:
         QTest::newRow("tasks duo --guest web") << QByteArray("requires a guest ID");
         QTest::newRow("tasks duo --all") << QByteArray("unknown option");
         QTest::newRow("tasks duo log ../index") << QByteArray("not a task ID");
-        QTest::newRow("guests duo 100") << QByteArray("expected one CLUSTER");
+        QTest::newRow("guests duo 100") << QByteArray("usage: binomectl guest CLUSTER");
         QTest::newRow("ha missing status") << QByteArray("no cluster named missing");
     }
     void wrongArgumentsAreRefusedBeforeConnecting()
