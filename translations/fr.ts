@@ -1462,6 +1462,7 @@
     </message>
     <message>
         <source>diff takes two files, or a cluster and two of its versions</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>diff attend deux fichiers, ou un cluster et deux de ses versions</translation>
     </message>
     <message>
@@ -1656,10 +1657,12 @@
     </message>
     <message>
         <source>move running guests to the other node</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>migrer à chaud des VM vers l’autre nœud</translation>
     </message>
     <message>
         <source>start and stop guests and their HA services</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>démarrer et arrêter des VM et leurs services HA</translation>
     </message>
     <message>
@@ -4073,14 +4076,17 @@
     </message>
     <message>
         <source>give only one of --discard, --finish, --acknowledge, --restore and --drop</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>indiquez une seule option parmi --discard, --finish, --acknowledge, --restore et --drop</translation>
     </message>
     <message>
         <source>expected CLUSTER, and a RESOURCE with --discard, --finish or --acknowledge</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER, ainsi que RESOURCE avec --discard, --finish ou --acknowledge</translation>
     </message>
     <message>
         <source>--force and --from require --restore or --drop</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>--force et --from nécessitent --restore ou --drop</translation>
     </message>
     <message>
@@ -4267,6 +4273,7 @@
     </message>
     <message>
         <source>accept or reopen a design risk</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>accepter ou rouvrir un risque de conception</translation>
     </message>
     <message>
@@ -6257,6 +6264,7 @@
     </message>
     <message>
         <source>missing or unknown conf subcommand</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>sous-commande de conf manquante ou inconnue</translation>
     </message>
     <message>
@@ -7440,10 +7448,12 @@
     </message>
     <message>
         <source>fence a node through the cluster</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>lancer le fencing d’un nœud via le cluster</translation>
     </message>
     <message>
         <source>expected CLUSTER and NODE</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER et NODE</translation>
     </message>
     <message>
@@ -7520,6 +7530,7 @@
     </message>
     <message>
         <source>compare, activate and list versions of cluster.conf</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>comparer, activer et lister les versions de cluster.conf</translation>
     </message>
     <message>
@@ -7528,6 +7539,7 @@
     </message>
     <message>
         <source>expected CLUSTER and VERSION</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER et VERSION</translation>
     </message>
     <message>
@@ -8076,10 +8088,12 @@
     </message>
     <message>
         <source>expected CLUSTER and either a guest ID or --empty NODE</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER, puis un ID de VM ou --empty NODE</translation>
     </message>
     <message>
         <source>expected CLUSTER, ACTION and a guest ID</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER, ACTION et un ID de VM</translation>
     </message>
     <message>
@@ -8349,10 +8363,12 @@
     </message>
     <message>
         <source>manage node maintenance, membership and shutdown</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>gérer la maintenance, l’appartenance au cluster et l’arrêt d’un nœud</translation>
     </message>
     <message>
         <source>expected CLUSTER, ACTION and NODE</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER, ACTION et NODE</translation>
     </message>
     <message>
@@ -8421,6 +8437,7 @@
     </message>
     <message>
         <source>expected CLUSTER, NODE and one of status, on, off, cycle, reset, soft or identify</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER, NODE, puis status, on, off, cycle, reset, soft ou identify</translation>
     </message>
     <message>
@@ -9283,6 +9300,7 @@
     </message>
     <message>
         <source>manage a DRBD resource on one node</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>gérer une ressource DRBD sur un nœud</translation>
     </message>
     <message>
@@ -9292,6 +9310,7 @@
     </message>
     <message>
         <source>expected CLUSTER, ACTION, RESOURCE and NODE</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER, ACTION, RESOURCE et NODE</translation>
     </message>
     <message>
@@ -10811,6 +10830,7 @@
     </message>
     <message>
         <source>expected a NAME, one or two addresses, and a valid role</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: NAME, une ou deux adresses et un rôle valide</translation>
     </message>
     <message>
@@ -10823,6 +10843,7 @@
     </message>
     <message>
         <source>expected a CLUSTER and at least one FINGERPRINT</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arguments attendus&#xa0;: CLUSTER et au moins une empreinte (FINGERPRINT)</translation>
     </message>
     <message>
@@ -10831,10 +10852,12 @@
     </message>
     <message>
         <source>add a cluster, or two new servers</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>ajouter un cluster ou deux nouveaux serveurs</translation>
     </message>
     <message>
         <source>accept host keys by fingerprint</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>accepter des clés d’hôte par leur empreinte</translation>
     </message>
     <message>
@@ -12065,6 +12088,7 @@
     </message>
     <message>
         <source>set up a cluster, or check its setup</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>installer un cluster ou contrôler son installation</translation>
     </message>
     <message>
@@ -15531,10 +15555,12 @@
     </message>
     <message>
         <source>list ZFS pools and replication jobs</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>lister les pools ZFS et les tâches de réplication</translation>
     </message>
     <message>
         <source>run the replication job of a guest now</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>exécuter maintenant la tâche de réplication d’une VM</translation>
     </message>
     <message>
@@ -15607,6 +15633,7 @@
     </message>
     <message>
         <source>expected CLUSTER and a guest ID</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>CLUSTER et un identifiant de VM sont attendus</translation>
     </message>
     <message>
@@ -15836,6 +15863,7 @@
     </message>
     <message>
         <source>list Proxmox VE guests, their failures and backups</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>lister les VM Proxmox VE, leurs échecs et leurs sauvegardes</translation>
     </message>
     <message>
@@ -16668,6 +16696,7 @@
     </message>
     <message>
         <source>shut the cluster down before a UPS runs out</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>arrêter le cluster avant l’épuisement de l’onduleur</translation>
     </message>
     <message>
@@ -16973,6 +17002,7 @@
     </message>
     <message>
         <source>expected a CLUSTER, then import, or a NODE and show, set or trust</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>attendu&#xa0;: CLUSTER puis import, ou CLUSTER, NODE puis show, set ou trust</translation>
     </message>
     <message>
@@ -19346,10 +19376,12 @@
     </message>
     <message>
         <source>Stop the guests and both nodes in order. If that is blocked or fails, shut the nodes down directly.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Arrête dans l’ordre les VM et les deux nœuds. En cas de blocage ou d’échec, éteint directement les nœuds.</translation>
     </message>
     <message>
         <source>After two thirds of SECONDS, each node shuts itself down, even if it has lost contact with this computer. Exit status 0 means that the ordered stop completed.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Aux deux tiers de SECONDS, chaque nœud s’éteint de lui-même, même s’il a perdu le contact avec ce poste. Le code de retour 0 indique que l’arrêt ordonné a abouti.</translation>
     </message>
     <message>
@@ -19378,6 +19410,7 @@
     </message>
     <message>
         <source>Requires Proxmox VE 4 to 9. Exit status 1 means that a job or its pool needs attention.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Nécessite Proxmox VE 4 à 9. Le code de retour 1 signale une tâche ou un pool à examiner.</translation>
     </message>
     <message>
@@ -19555,6 +19588,7 @@
     </message>
     <message>
         <source>Undo quorum-alone.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Annule quorum-alone.</translation>
     </message>
     <message>
@@ -19587,6 +19621,7 @@
     </message>
     <message>
         <source>Show the HA state and rules (Proxmox VE 4 to 9).</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Affiche l’état et les règles de la HA (Proxmox VE 4 à 9).</translation>
     </message>
     <message>
@@ -19707,6 +19742,7 @@
     </message>
     <message>
         <source>The available actions depend on the cluster type.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les actions disponibles dépendent du type de cluster.</translation>
     </message>
     <message>
@@ -19723,6 +19759,7 @@
     </message>
     <message>
         <source>Wait for a replication in progress, request a new one, and check that the replica is newer.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Attend la fin d’une réplication en cours, en demande une nouvelle, et vérifie que la réplique est plus récente.</translation>
     </message>
     <message>
@@ -21600,6 +21637,7 @@
     </message>
     <message>
         <source>The status command shows the ID of each risk. The problems command can also record a reason.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La commande status affiche l’ID de chaque risque. La commande problems permet aussi de noter un motif.</translation>
     </message>
     <message>
@@ -22097,6 +22135,294 @@
     <message>
         <source>Guests outside HA do not fail over: %1. Put those that must survive a node failure under HA.</source>
         <translation>Les VM hors HA ne basculent pas&#xa0;: %1. Placez sous HA celles qui doivent survivre à la panne d’un nœud.</translation>
+    </message>
+    <message>
+        <source>%1 is an alias. Run binomectl %2 --help for related actions.</source>
+        <translation>%1 est un alias. Lancez binomectl %2 --help pour voir les actions associées.</translation>
+    </message>
+    <message>
+        <source>Without an action, a command lists its objects and changes nothing. The commands of earlier releases work as aliases.</source>
+        <translation>Sans action, une commande liste ses objets et ne modifie rien. Les commandes des versions précédentes restent valables comme alias.</translation>
+    </message>
+    <message>
+        <source>usage: %1</source>
+        <translation>syntaxe&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>the actions after CLUSTER are: %1</source>
+        <translation>actions possibles après CLUSTER&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>List the BMC and the power state of each node.</source>
+        <translation>Liste le BMC et l’état d’alimentation de chaque nœud.</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rôle</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Machine</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>No cluster is saved. To add one, run: binomectl cluster NAME add ADDRESS</source>
+        <translation>Aucun cluster n’est enregistré. Pour en ajouter un, lancez&#xa0;: binomectl cluster NAME add ADDRESS</translation>
+    </message>
+    <message>
+        <source>Removing %1 deletes its connection settings and saved passwords from this computer. The audit log, incidents, graphs, recordings, configuration versions and accepted host keys are kept. The cluster itself is not changed.</source>
+        <translation>La suppression de %1 efface ses paramètres de connexion et ses mots de passe de ce poste. Le journal d’audit, les incidents, les graphiques, les enregistrements, les versions de la configuration et les clés d’hôte acceptées sont conservés. Le cluster lui-même n’est pas modifié.</translation>
+    </message>
+    <message>
+        <source>The name does not match, so %1 was not removed</source>
+        <translation>Le nom ne correspond pas&#xa0;: %1 n’a pas été supprimé</translation>
+    </message>
+    <message>
+        <source>no saved cluster is named %1</source>
+        <translation>aucun cluster enregistré ne s’appelle %1</translation>
+    </message>
+    <message>
+        <source>Any saved passwords remain in the keychain. %1</source>
+        <translation>Les éventuels mots de passe enregistrés restent dans le trousseau. %1</translation>
+    </message>
+    <message>
+        <source>Cluster %1 was removed.</source>
+        <translation>Le cluster %1 a été supprimé.</translation>
+    </message>
+    <message>
+        <source>List the saved clusters.</source>
+        <translation>Liste les clusters enregistrés.</translation>
+    </message>
+    <message>
+        <source>List the machines of a cluster, without connecting.</source>
+        <translation>Liste les machines d’un cluster, sans s’y connecter.</translation>
+    </message>
+    <message>
+        <source>Remove a saved cluster and its passwords from this computer. Its audit log and history are kept.</source>
+        <translation>Supprime de ce poste un cluster enregistré et ses mots de passe. Son journal d’audit et son historique sont conservés.</translation>
+    </message>
+    <message>
+        <source>list, add and remove clusters; stop or start both nodes; shut down on battery</source>
+        <translation>lister, ajouter ou supprimer des clusters&#xa0;; arrêter ou démarrer les deux nœuds&#xa0;; arrêt sur batterie</translation>
+    </message>
+    <message>
+        <source>%1 contains a masked password. Replace each *** with the real password</source>
+        <translation>%1 contient un mot de passe masqué. Remplacez chaque *** par le vrai mot de passe</translation>
+    </message>
+    <message>
+        <source>Print the committed configuration, or another version. Passwords are masked.</source>
+        <translation>Affiche la configuration validée, ou une autre version. Les mots de passe sont masqués.</translation>
+    </message>
+    <message>
+        <source>show, change and roll back the cluster configuration</source>
+        <translation>afficher, modifier ou rétablir la configuration du cluster</translation>
+    </message>
+    <message>
+        <source>Drill</source>
+        <translation>Test de bascule</translation>
+    </message>
+    <message>
+        <source>Last run</source>
+        <translation>Dernier test</translation>
+    </message>
+    <message>
+        <source>none recorded on this computer</source>
+        <translation>aucun test enregistré sur ce poste</translation>
+    </message>
+    <message>
+        <source>On battery, stop the guests and both nodes in order. If that is blocked or fails, shut the nodes down directly. After two thirds of SECONDS, each node shuts itself down, even if it has lost contact with this computer. Exit status 0 means that the ordered stop completed.</source>
+        <translation>Sur batterie, arrête les VM puis les deux nœuds dans l’ordre. En cas de blocage ou d’échec, arrête directement les nœuds. Aux deux tiers de SECONDS, chaque nœud s’arrête de lui-même, même s’il a perdu le contact avec ce poste. Le code de sortie 0 indique que l’arrêt ordonné a abouti.</translation>
+    </message>
+    <message>
+        <source>list ZFS pools, replication jobs and DRBD resources</source>
+        <translation>lister les pools ZFS, les tâches de réplication et les ressources DRBD</translation>
+    </message>
+    <message>
+        <source>Exit status 1 means that replication needs attention. The JSON covers only ZFS; for DRBD, use binomectl drbd CLUSTER --json.</source>
+        <translation>Le code de sortie 1 indique que la réplication demande une intervention. Le JSON ne couvre que ZFS&#xa0;; pour DRBD, utilisez binomectl drbd CLUSTER --json.</translation>
+    </message>
+    <message>
+        <source>No design risk was found.</source>
+        <translation>Aucun risque de conception n’a été trouvé.</translation>
+    </message>
+    <message>
+        <source>list design risks, and accept or reopen them</source>
+        <translation>lister, accepter ou rouvrir les risques de conception</translation>
+    </message>
+    <message>
+        <source>List the design risks and their IDs.</source>
+        <translation>Liste les risques de conception et leurs identifiants.</translation>
+    </message>
+    <message>
+        <source>The problems command can also record a reason.</source>
+        <translation>La commande problems permet aussi d’enregistrer un motif.</translation>
+    </message>
+    <message>
+        <source>set up a cluster and its alerts; replace a node or a disk</source>
+        <translation>installer un cluster et ses alertes&#xa0;; remplacer un nœud ou un disque</translation>
+    </message>
+    <message>
+        <source>Install the watcher, which sends alerts, on the machine that the profile names as watcher.</source>
+        <translation>Installe le service de surveillance, qui envoie les alertes, sur la machine désignée par la clé watcher du profil.</translation>
+    </message>
+    <message>
+        <source>Rebuild the DRBD volumes of a failed disk on a new one.</source>
+        <translation>Reconstruit sur un disque neuf les volumes DRBD d’un disque en panne.</translation>
+    </message>
+    <message>
+        <source>To replace a node, install the new one with the same name and address, remove its old host key, and run binomectl setup CLUSTER apply. Then restore its storage and end its maintenance.</source>
+        <translation>Pour remplacer un nœud, installez le nouveau avec le même nom et la même adresse, supprimez l’ancienne clé d’hôte et lancez binomectl setup CLUSTER apply. Restaurez ensuite son stockage et sortez-le de maintenance.</translation>
+    </message>
+    <message>
+        <source>--discard must name the node whose data is overwritten</source>
+        <translation>--discard doit désigner le nœud dont les données seront écrasées</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>non</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Joignable</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Membre</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>Quorum</translation>
+    </message>
+    <message>
+        <source>Maintenance</source>
+        <translation>Maintenance</translation>
+    </message>
+    <message>
+        <source>Running guests</source>
+        <translation>VM en marche</translation>
+    </message>
+    <message>
+        <source>Power</source>
+        <translation>Alimentation</translation>
+    </message>
+    <message>
+        <source>No DRBD resource is up.</source>
+        <translation>Aucune ressource DRBD n’est active.</translation>
+    </message>
+    <message>
+        <source>No HA manager responds, so its services are unknown</source>
+        <translation>Aucun gestionnaire HA ne répond&#xa0;: ses services sont inconnus</translation>
+    </message>
+    <message>
+        <source>Frozen</source>
+        <translation>Gelé</translation>
+    </message>
+    <message>
+        <source>HA is suspended for the whole cluster.</source>
+        <translation>La HA est suspendue pour tout le cluster.</translation>
+    </message>
+    <message>
+        <source>Pending packages on %1: %2</source>
+        <translation>Paquets en attente sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>this command requires Proxmox VE 4 to 9 or Pacemaker</source>
+        <translation>cette commande nécessite Proxmox VE 4 à 9 ou Pacemaker</translation>
+    </message>
+    <message>
+        <source>List the nodes with their membership, power and guests.</source>
+        <translation>Liste les nœuds avec leur appartenance au cluster, leur alimentation et leurs VM.</translation>
+    </message>
+    <message>
+        <source>Undo force-quorum.</source>
+        <translation>Annule force-quorum.</translation>
+    </message>
+    <message>
+        <source>Run the replication job of a guest now (Proxmox VE 4 to 9).</source>
+        <translation>Lance immédiatement la réplication d’une VM (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>List the HA services.</source>
+        <translation>Liste les services HA.</translation>
+    </message>
+    <message>
+        <source>Show the HA manager and its rules on Proxmox VE 4 to 9, and the services elsewhere.</source>
+        <translation>Affiche le gestionnaire HA et ses règles sous Proxmox VE 4 à 9, et les services ailleurs.</translation>
+    </message>
+    <message>
+        <source>List the pending packages of both nodes.</source>
+        <translation>Liste les paquets en attente sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>List the drills, with their last result in this computer&apos;s audit log.</source>
+        <translation>Liste les tests de bascule, avec leur dernier résultat dans le journal d’audit de ce poste.</translation>
+    </message>
+    <message>
+        <source>List the DRBD resources, as each node reports them.</source>
+        <translation>Liste les ressources DRBD, telles que chaque nœud les voit.</translation>
+    </message>
+    <message>
+        <source>list, drain, reboot and fence nodes; handle a node that is down</source>
+        <translation>lister, vider, redémarrer ou fencer les nœuds&#xa0;; traiter un nœud en panne</translation>
+    </message>
+    <message>
+        <source>If a node is down, binomectl problems CLUSTER shows the next step. binomectl power CLUSTER on NODE starts it, and binomectl guest CLUSTER take-over VMID recovers a guest that is not under HA. The words standby and unstandby are accepted for maintenance. The available actions depend on the cluster type.</source>
+        <translation>Si un nœud est en panne, binomectl problems CLUSTER indique la marche à suivre. binomectl power CLUSTER on NODE le démarre, et binomectl guest CLUSTER take-over VMID reprend une VM hors HA. Les mots standby et unstandby sont acceptés pour la maintenance. Les actions disponibles dépendent du type de cluster.</translation>
+    </message>
+    <message>
+        <source>list, migrate, start and stop guests</source>
+        <translation>lister, migrer, démarrer ou arrêter les VM</translation>
+    </message>
+    <message>
+        <source>On Pacemaker, VMID is the name of a resource. To start or stop an HA guest, see binomectl ha --help.</source>
+        <translation>Sous Pacemaker, VMID est le nom d’une ressource. Pour démarrer ou arrêter une VM sous HA, voir binomectl ha --help.</translation>
+    </message>
+    <message>
+        <source>list and manage HA services; suspend HA</source>
+        <translation>lister et gérer les services HA&#xa0;; suspendre la HA</translation>
+    </message>
+    <message>
+        <source>list pending packages and update both nodes</source>
+        <translation>lister les paquets en attente et mettre à jour les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Requires Proxmox VE 4 to 9 or Pacemaker.</source>
+        <translation>Nécessite Proxmox VE 4 à 9 ou Pacemaker.</translation>
+    </message>
+    <message>
+        <source>run a failover drill, and list the last results</source>
+        <translation>lancer un test de bascule et lister les derniers résultats</translation>
+    </message>
+    <message>
+        <source>list and manage DRBD resources</source>
+        <translation>lister et gérer les ressources DRBD</translation>
+    </message>
+    <message>
+        <source>“%1” is not a guest ID or a resource name</source>
+        <translation>«&#xa0;%1&#xa0;» n’est ni un identifiant de VM ni un nom de ressource</translation>
+    </message>
+    <message>
+        <source>Inspect a cluster:</source>
+        <translation>Examiner un cluster&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Maintain and repair nodes:</source>
+        <translation>Entretenir et réparer les nœuds&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Routine work:</source>
+        <translation>Opérations courantes&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Set up and monitor:</source>
+        <translation>Installer et superviser&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Read files, without a cluster:</source>
+        <translation>Lire des fichiers, sans cluster&#xa0;:</translation>
     </message>
 </context>
 <context>

@@ -154,7 +154,7 @@ void CommandLine::explainMismatch(const QString &name)
     }
     actions.removeDuplicates();
     if (!actions.isEmpty() && m_operands.size() > 1)
-        return reportUnknownAction(name, actions);
+        return reportUnknownAction(actions);
     if (m_command.run) // it can be more precise
         return;
     if (m_operands.isEmpty() && m_command.name)
@@ -162,10 +162,9 @@ void CommandLine::explainMismatch(const QString &name)
     failWithUsage(name, m_spellings.constFirst());
 }
 
-void CommandLine::reportUnknownAction(const QString &name, const QStringList &actions)
+void CommandLine::reportUnknownAction(const QStringList &actions)
 {
-    const Message hint
-        = Message::tr("binomectl %1 CLUSTER accepts: %2", {name, actions.join(u", ")});
+    const Message hint = Message::tr("the actions after CLUSTER are: %1", {actions.join(u", ")});
     // In an alias, the action may be in another place.
     for (qsizetype i = 1; i < m_operands.size(); ++i) {
         const QString &word = m_operands.at(i);

@@ -43,7 +43,7 @@ private:
     void selectForm(const Spelling &spelling);
     void checkOptions(const Spelling &selected);
     void explainMismatch(const QString &name);
-    void reportUnknownAction(const QString &name, const QStringList &actions);
+    void reportUnknownAction(const QStringList &actions);
     void fail(const Core::Message &error, const Core::Message &hint = {});
 
     QList<Spelling> m_spellings;

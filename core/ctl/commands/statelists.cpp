@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/statelists.h"
 
+#include "core/access/webpages.h"
 #include "core/base/terminal.h"
 #include "core/ctl/console.h"
 #include "core/ctl/output/statusjson.h"
@@ -77,7 +78,9 @@ QList<ListedNode> listedNodesOf(const ClusterSnapshot &snapshot)
             node.isMember = isListedAsMember(name, snapshot) && !isDroppedByPeer(machine, snapshot);
         if (const QuorumState *quorum = freshFact(machine, machine.quorum))
             node.hasQuorum = quorum->quorate;
-        if (ha && ha->managerResponds)
+        // With a fence domain, maintenance takes the node out of the cluster and leaves no mark.
+        const bool mayBeUnmarked = kindOf(snapshot).hasFenceDomain() && node.isMember != true;
+        if (ha && ha->managerResponds && !mayBeUnmarked)
             node.isInMaintenance = kindOf(snapshot).isInMaintenance(name, snapshot);
         if (node.isReachable)
             node.runningGuests = int(std::ranges::count_if(
@@ -111,6 +114,12 @@ std::optional<QString> powerKeyword(PowerState state)
     return state == PowerState::Unknown ? std::nullopt : orNull(stateKeyword(powerWords, state));
 }
 
+// From the profile, or else from the cluster's fence devices.
+QString bmcHostOf(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return bmcPages(node, snapshot).value(0).host();
+}
+
 QString bmcErrorText(const Machine &node)
 {
     if (agreedPower(node) != PowerState::Unknown)
@@ -131,7 +140,7 @@ int printBmcs(const ClusterSnapshot &snapshot, bool json)
     for (const NodeName &name : nodes) {
         const Machine &node = machineOf(snapshot, name);
         const PowerState power = agreedPower(node);
-        rows << QStringList{name.text(), cellText(node.bmcEndpoint.host), powerText(power)};
+        rows << QStringList{name.text(), cellText(bmcHostOf(name, snapshot)), powerText(power)};
         if (const QString error = bmcErrorText(node); !error.isEmpty())
             printErrorLine(name.text() + u": "_s + error);
         if (power == PowerState::Unknown)
@@ -140,7 +149,7 @@ int printBmcs(const ClusterSnapshot &snapshot, bool json)
     const auto writeBmc = [&snapshot](JsonWriter &to, const NodeName &name) {
         const Machine &node = machineOf(snapshot, name);
         to.object({{"node", name},
-                   {"host", orNull(node.bmcEndpoint.host)},
+                   {"host", orNull(bmcHostOf(name, snapshot))},
                    {"power", powerKeyword(agreedPower(node))},
                    {"error", orNull(bmcErrorText(node))}});
     };

@@ -10,6 +10,7 @@
 #include "core/ctl/pollonce.h"
 #include "core/stack/corosync/packagechecks.h"
 #include "core/stack/corosync/updatescripts.h"
+#include "core/stack/stacks.h"
 
 #include <QEventLoop>
 
@@ -103,10 +104,14 @@ void writePendingPackages(JsonWriter &json, const PendingPackages &pending)
 int listUpdates(const CommandLine &line)
 {
     return pollOnce(line.argument("CLUSTER"), "update", [&line](Session &session) -> int {
+        const SnapshotPtr snapshot = session.store().current();
+        if (!hasVerb(VerbKind::UpdateNodes, *snapshot))
+            return ended(WrongUsage,
+                         Message::tr("this command requires Proxmox VE 4 to 9 or Pacemaker"));
         QList<PendingPackages> nodes;
         QStringList paragraphs;
         bool isComplete = true;
-        for (const NodeName &node : nodesOf(*session.store().current())) {
+        for (const NodeName &node : nodesOf(*snapshot)) {
             nodes << pendingPackagesOf(node, readPackageSurvey(session, node));
             paragraphs << pendingPackagesText(nodes.constLast());
             isComplete = isComplete && nodes.constLast().changes;

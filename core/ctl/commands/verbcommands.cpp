@@ -340,8 +340,7 @@ Subcommand updateSubcommand()
             .manual = "binomectl-cluster",
             .forms = updateForms(),
             .options = withActionOptions(),
-            .notes
-            = QT_TRANSLATE_NOOP("Core", "The actions require Proxmox VE 4 to 9 or Pacemaker."),
+            .notes = QT_TRANSLATE_NOOP("Core", "Requires Proxmox VE 4 to 9 or Pacemaker."),
             .example = "update production apply --plan"};
 }
 

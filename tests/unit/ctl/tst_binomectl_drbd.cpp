@@ -101,7 +101,7 @@ void TstBinomectlDrbd::invalidRepairOptionsAreExplained_data()
         {"r1 --acknowledge --finish", "--acknowledge does not apply"},
         {"r1 --discard node2 --restore 101", "--restore does not apply"},
         {"--acknowledge", "--acknowledge does not apply"},
-        {"r1 --restore 101", "accepts: list, repair, finish"},
+        {"r1 --restore 101", "are: list, repair, finish"},
         {"r1 --discard node2 --force", "--force does not apply"},
         {"--from node2", "--from does not apply"},
         {"repair r1", "--discard must name the node"},

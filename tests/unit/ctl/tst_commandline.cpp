@@ -230,7 +230,7 @@ private slots:
     void aWrongActionGetsTheRightOnes()
     {
         QCOMPARE(logText(parsed(u"update c now"_s).hint()),
-                 u"binomectl update CLUSTER accepts: list, refresh, apply, abandon"_s);
+                 u"the actions after CLUSTER are: list, refresh, apply, abandon"_s);
         QVERIFY(logText(parsed(u"power c kill n1"_s).hint()).contains(u"on, off, cycle"));
         QVERIFY(!logText(parsed(u"incidents c erase"_s).hint()).contains(u"exchange"));
         QVERIFY(
