@@ -67,7 +67,7 @@ private slots:
             for (const Option &option : allOptions(command)) {
                 const QString name = QString::fromLatin1(option.name);
                 QVERIFY(CommandLine(command, {name, u"a"_s}).has(option));
-                QCOMPARE(CommandLine(command, {u"--"_s, name}).operands(), QStringList{name});
+                QCOMPARE(CommandLine(command, {u"--"_s, name}).typedOperands(), QStringList{name});
                 if (!option.takesValue())
                     continue;
                 for (const QString &value : {u"a=b"_s, u"-h"_s, u"--json"_s, u"--"_s, u""_s}) {
@@ -312,8 +312,7 @@ private slots:
         QTest::newRow("node c maintainance n")
             << u"unknown action maintainance; did you mean maintenance?"_s;
         QTest::newRow("conf diff a b --yes") << u"--yes does not apply to this action"_s;
-        QTest::newRow("node c fence n --acknowledge")
-            << u"--acknowledge does not apply to this action"_s;
+        QTest::newRow("node c fence n --acknowledge") << u"unknown option --acknowledge"_s;
         QTest::newRow("power c n offf") << u"unknown action offf; did you mean off?"_s;
         QTest::newRow("bundle c -") << u"unknown option -"_s;
     }
