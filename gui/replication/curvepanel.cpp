@@ -16,7 +16,6 @@ namespace Gui
 {
 namespace
 {
-constexpr int defaultRange = 2; // an hour
 constexpr qsizetype manyCurves = 6;
 constexpr int maxCurvePoints = 1000; // per curve, in the visible span
 constexpr int seriesCheckInterval = 10; // s between checks for new series
@@ -176,20 +175,6 @@ void CurvePanel::showSubject(const QString &subject)
     changeView();
 }
 
-void CurvePanel::setRange(int range)
-{
-    m_range = range;
-    const double to = m_plot->span().to;
-    m_plot->setSpan({to - double(CurveToolbar::ranges[size_t(range)].count()), to});
-}
-
-void CurvePanel::showRange(int range)
-{
-    setRange(range);
-    m_chosenByUser = true;
-    setFollowing(true);
-}
-
 void CurvePanel::setFollowing(bool following)
 {
     m_following = following;
@@ -239,7 +224,7 @@ void CurvePanel::onSpanChosen(const TimeSpan &span)
 {
     const double now = m_source ? axisTime(m_source->now()) : span.to;
     m_following = m_range != CurveToolbar::resyncRange && span.to >= now && span.from < now;
-    m_chosenByUser = true;
+    m_chosenByUser = m_isRangeChosen = true;
     updateControls();
     m_legend->showValuesOf(*m_plot);
     if (span.from < m_loadedSpan.from || span.to > m_loadedSpan.to
@@ -325,13 +310,19 @@ void CurvePanel::showQueryResult(const Core::HistoryResult &answer)
         series << curve.key;
     if (series != seriesToLoad())
         return; // the view has changed meanwhile
+    if (fitRangeToData(answer))
+        return load();
     const auto draw = [&](CurvePlot &plot, CurveGroup group, const QList<PlottedCurve> &curves) {
         const bool empty = std::ranges::all_of(
             curves, [](const PlottedCurve &plotted) { return plotted.curve.points.isEmpty(); });
         plot.setMessage(empty ? emptyText(group) : QString());
         plot.setCurves(group, curves, answer.step);
     };
-    m_plot->setEvents(m_log ? m_log->events() : QList<TimedEvent>());
+    QList<TimedEvent> events = m_log ? m_log->events() : QList<TimedEvent>();
+    m_plot->setEvents(events);
+    events.removeIf(
+        [](const TimedEvent &timed) { return timed.event.kind != Core::EventKind::Contact; });
+    m_ratePlot->setEvents(events); // only those that interrupt its curve
     if (showsResync()) {
         draw(*m_plot, m_group, resyncCurves(*resync(), m_group, answer, m_theme));
         draw(*m_ratePlot, CurveGroup::ResyncRate,

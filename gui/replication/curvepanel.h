@@ -65,6 +65,10 @@ private:
     void connectPlots(CurvePlot &plot, CurvePlot &other);
     bool showsResync() const { return m_group == CurveGroup::OutOfSync && resync(); }
     void showResync();
+    static constexpr int defaultRange = 2; // an hour
+
+    // Until the user chooses a range, it follows the period that has data. True if it has changed.
+    bool fitRangeToData(const Core::HistoryResult &answer);
     void setRange(int range);
     void changeView();
     void updateControls();
@@ -91,6 +95,7 @@ private:
     TimeSpan m_loadedSpan; // with a margin on both sides, for panning
     bool m_following = true;
     bool m_chosenByUser = false;
+    bool m_isRangeChosen = false; // by the user; unlike the above, it outlasts a change of page
     int m_ticks = 0;
     QTimer m_loadTimer; // coalesces rapid view changes into one query
 

@@ -5,6 +5,7 @@
 #include "gui/base/words.h"
 #include "gui/replication/curveaxis.h"
 #include "gui/replication/curvebands.h"
+#include "gui/replication/curvegaps.h"
 #include "gui/replication/curvemarks.h"
 #include "gui/replication/curvenotes.h"
 
@@ -38,20 +39,22 @@ double timeOf(const Core::HistoryPoint &point, qint64 step)
     return double(point.at) + (step > 1 ? double(step) / 2 : 0);
 }
 
-// Graph data with a gap for each missing slot. An isolated value is drawn as a short stroke.
-template <typename F>
-QVector<QCPGraphData> graphDataWithGaps(const QList<Core::HistoryPoint> &points, qint64 step,
-                                        F value)
+// An isolated value is drawn as a short stroke.
+QVector<QCPGraphData> graphDataWithGaps(const Core::HistoryCurve &curve, qint64 step,
+                                        const QList<TimedEvent> &events)
 {
+    const QList<Core::HistoryPoint> &points = curve.points;
     QVector<QCPGraphData> data;
     data.reserve(points.size() + 8);
+    bool gapAfter = true;
     for (qsizetype i = 0; i < points.size(); ++i) {
         const double at = timeOf(points[i], step);
-        const bool gapBefore = i == 0 || points[i].at - points[i - 1].at > step;
-        const bool gapAfter = i + 1 == points.size() || points[i + 1].at - points[i].at > step;
-        data << QCPGraphData(at, value(points[i]));
+        const bool gapBefore = gapAfter;
+        gapAfter = i + 1 == points.size()
+            || isCurveInterrupted(curve.key.node, points[i].at, points[i + 1].at, step, events);
+        data << QCPGraphData(at, double(points[i].mean));
         if (gapBefore && gapAfter)
-            data << QCPGraphData(at + double(step) / 2, value(points[i]));
+            data << QCPGraphData(at + double(step) / 2, double(points[i].mean));
         if (gapAfter)
             data << QCPGraphData(at + double(step) * 0.75, gapValue);
     }
@@ -204,9 +207,7 @@ void CurvePlot::addCurve(const PlottedCurve &plotted)
         graph->setBrush(m_theme.colors().linkFill);
         graph->setAntialiasedFill(false);
     }
-    fill(*graph,
-         graphDataWithGaps(plotted.curve.points, m_step,
-                           [](const Core::HistoryPoint &point) { return double(point.mean); }));
+    fill(*graph, graphDataWithGaps(plotted.curve, m_step, m_events));
 }
 
 void CurvePlot::setMessage(const QString &message)
@@ -279,6 +280,9 @@ std::optional<Core::HistoryPoint> CurvePlot::pointAt(const Core::HistoryCurve &c
     if (behind == curve.points.begin())
         return std::nullopt;
     const Core::HistoryPoint &point = *std::prev(behind);
+    if (behind != curve.points.end()
+        && !isCurveInterrupted(curve.key.node, point.at, behind->at, m_step, m_events))
+        return point;
     // A value is held until the next is due; live ones arrive up to two seconds late.
     const double held = double(m_step) + (m_step == 1 ? 2 : 0);
     return at - double(point.at) <= held ? std::optional(point) : std::nullopt;

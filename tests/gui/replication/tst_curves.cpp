@@ -47,7 +47,7 @@ PlottedCurve makePlottedCurve(const QList<HistoryPoint> &points,
     return {{key(1, u"r1"_s), points}, {name, Qt::blue, Qt::SolidLine}, true};
 }
 
-// The sample cluster with one minute of graph data and a ten-second gap in the middle.
+// The sample cluster with one minute of graph data and a long gap in the middle.
 class GraphHistorySource : public SampleCluster::Source
 {
 public:
@@ -56,7 +56,7 @@ public:
     {
         m_history.open().waitForFinished();
         for (qint64 second = present - 60; second <= present; ++second) {
-            if (second > present - 35 && second < present - 25)
+            if (second > present - 50 && second < present - 25)
                 continue;
             // Wait for each write, so that later queries are answered in time.
             m_history
@@ -144,10 +144,41 @@ private slots:
         QCOMPARE(looks[0].name, u"node1"_s);
     }
 
-    void aGapIsDrawnAsAGap()
+    void aLateSampleDoesNotBreakTheLine()
     {
         Theme theme;
         CurvePlot plot(theme);
+        plot.setCurves(
+            CurveGroup::OutOfSync,
+            {makePlottedCurve({point(100, 1), point(105, 2), point(110, 3), point(200, 4)})}, 1);
+        const auto data = plot.graph(0)->data();
+        QCOMPARE(data->at(1)->key, 105.0);
+        QCOMPARE(data->at(2)->key, 110.0);
+        QVERIFY(std::isnan(data->at(3)->value)); // the cluster was closed
+        QCOMPARE(plot.pointAt(plot.curves()[0].curve, 104.5)->mean, 1.0F);
+    }
+
+    void theGraphOpensOnThePeriodWithData()
+    {
+        const GraphHistorySource source;
+        const Theme theme;
+        CurvePanel panel(theme);
+        panel.resize(900, 300);
+        panel.show();
+        QSignalSpy loaded(&panel, &CurvePanel::loaded);
+        panel.setSource(&source, nullptr);
+        QVERIFY(loaded.wait(patience));
+        QVERIFY(panel.plot().span().length() <= 600);
+        const Core::HistoryCurve old{key(1, u"r1"_s), {point(present - 9000, 1)}};
+        QCOMPARE(durationWithData({old}, double(present), 3600), 9000.0);
+    }
+
+    void aLossOfContactIsDrawnAsAGap()
+    {
+        Theme theme;
+        CurvePlot plot(theme);
+        plot.setEvents({{.at = QDateTime::fromSecsSinceEpoch(104, Qt::UTC),
+                         .event = {.kind = Core::EventKind::Contact, .machine = node(1)}}});
         plot.setCurves(
             CurveGroup::OutOfSync,
             {makePlottedCurve({point(100, 1), point(101, 2), point(105, 3), point(106, 4)})}, 1);
@@ -393,4 +424,5 @@ private slots:
 };
 
 BINOME_TEST(TstCurves)
+#include "gui/replication/curvegaps.h"
 #include "tst_curves.moc"
