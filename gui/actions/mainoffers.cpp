@@ -31,13 +31,13 @@ void addVerb(QList<MainOffer> &offers, const QString &name, VerbKind kind, const
         offers << MainOffer{name, *offer};
 }
 
-// When the fencing of a dead node has failed, the cluster waits for a manual acknowledgement.
+// When the fencing of a dead node has failed, the cluster waits for a manual confirmation.
 void addMachineVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
 {
     const Core::Machine machine = view.snapshot->machines.value(Core::NodeName(subject.id));
     const bool silent = !Core::isMachineReachable(machine);
     if (silent)
-        addVerb(offers, MainText::tr("Acknowledge…"), VerbKind::AckFence, subject, view);
+        addVerb(offers, MainText::tr("Confirm it is off…"), VerbKind::AckFence, subject, view);
     offers.removeIf([](const MainOffer &offer) { return !canRun(offer); });
     addVerb(offers, silent ? MainText::tr("Power on…") : MainText::tr("Shut down…"),
             silent ? VerbKind::PowerOn : VerbKind::ShutDownNode, subject, view);

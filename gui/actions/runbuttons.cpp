@@ -72,6 +72,9 @@ QString RunButtons::follow(ActionRecord *record)
     m_stop->setEnabled(m_record->cancellable());
     m_stop->setText(plan.isMonitoringStep(step) ? tr("Stop waiting") : tr("Cancel action"));
     m_stop->setToolTip(ActionText::plainToolTip(stop));
+    if (!m_record->cancellable() && !m_record->wasCancelRequested()
+        && !info.notAbortableReason.isEmpty())
+        return abortCommandText(info); // it says the same, with the reason
     return (stop + u'\n' + abortCommandText(info)).trimmed();
 }
 

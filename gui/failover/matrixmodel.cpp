@@ -161,6 +161,9 @@ QVariant MatrixModel::rowHeader(const Scenario &scenario, int role) const
         return int(scenario.tone());
     case BadgeRole:
         return badge;
+    case BadgeToneRole: // a past failure stays red, whatever is predicted now
+        return int(scenario.failedThen && !scenario.prediction.designRisk ? Tone::Bad
+                                                                          : scenario.tone());
     default:
         return {};
     }

@@ -26,7 +26,7 @@ class MatrixModel : public QAbstractTableModel
     Q_OBJECT
 public:
     using QAbstractTableModel::QAbstractTableModel;
-    enum Role { MatrixToneRole = Qt::UserRole, BadgeRole };
+    enum Role { MatrixToneRole = Qt::UserRole, BadgeRole, BadgeToneRole };
     static constexpr int maxUngroupedGuests = 4; // columns that fit a laptop's screen
 
     void setContent(MatrixContent content); // resets only if rows or columns change

@@ -101,7 +101,8 @@ protected:
             QRect pill(QPoint(), pillSize(m_theme, badge));
             pill.moveCenter(rect.center());
             pill.moveRight(rect.right() - matrixPadding);
-            paintPill(*painter, m_theme, pill, badge, tone);
+            paintPill(*painter, m_theme, pill, badge,
+                      Tone(value(row, MatrixModel::BadgeToneRole).toInt()));
             titleRect.setRight(pill.left());
         }
         painter->setFont(m_theme.font(TextSize::Body));

@@ -154,8 +154,8 @@ Exercise Incidents::powerLossExercise()
           "fence_tool ls"},
          {QT_TR_NOOP("Check in person that node1 has no power. If it is still running, both nodes "
                      "will write to the same disks.")},
-         {QT_TR_NOOP("On the “Overview” page, select node1 and click “Acknowledge…”."), "node2",
-          "echo absolutely | fence_ack_manual node1"},
+         {QT_TR_NOOP("On the “Overview” page, select node1 and click “Confirm it is off…”."),
+          "node2", "echo absolutely | fence_ack_manual node1"},
          {QT_TR_NOOP("rgmanager starts the guests. The “Guests” page shows where they run."),
           "node2", "clustat"},
          {QT_TR_NOOP("Finally, click “Plug in” on node1. It boots, rejoins and resynchronizes."),

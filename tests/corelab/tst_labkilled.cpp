@@ -113,7 +113,7 @@ void TstLabKilled::killedInTheMiddleOfAnAcknowledgement()
     QVERIFY(entry);
     QCOMPARE(entry->outcome->kind, OutcomeKind::Unknown);
     const QString truth = logText(entry->lines.constLast().message);
-    QVERIFY2(truth.contains(u"acknowledgement had no effect"_s)
+    QVERIFY2(truth.contains(u"confirmation had no effect"_s)
                  || truth.contains(u"no fencing is pending"_s),
              qPrintable(truth));
 }

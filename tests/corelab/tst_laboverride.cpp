@@ -25,7 +25,7 @@ void TstLabOverride::aFenceThatFailsIsAcknowledged()
     QVERIFY(lab.settled());
     const CtlRun early = act(lab, {u"fence"_s, u"node2"_s, u"--acknowledge"_s});
     QVERIFY2(early.exit == 77, early.outputTail().constData());
-    QVERIFY2(early.out.contains("there is nothing to acknowledge"), early.out.constData());
+    QVERIFY2(early.out.contains("there is nothing to confirm"), early.out.constData());
     // The BMC loses power too, so fenced retries forever.
     QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s, u"--with-bmc"_s}), lab.lastOutput().constData());
     QVERIFY(OpenLab::within([&] {

@@ -172,7 +172,7 @@ void TstLabPower::anUnfenceableNodeIsPoweredOffAndAcknowledged()
     const QStringList confirmed{u"--confirm"_s, u"node2"_s};
     const CtlRun off = act(lab, QStringList{u"power"_s, u"node2"_s, u"off"_s} + confirmed);
     QVERIFY2(off.exit == 0, off.outputTail().constData());
-    QVERIFY2(off.out.contains("acknowledge the fencing manually"), off.out.constData());
+    QVERIFY2(off.out.contains("confirm that it is off"), off.out.constData());
     QVERIFY(lab.lab({u"status"_s}) && lab.lastOutput().contains("node2   off"));
     const CtlRun reported
         = act(lab, QStringList{u"fence"_s, u"node2"_s, u"--acknowledge"_s} + confirmed);

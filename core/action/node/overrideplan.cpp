@@ -5,7 +5,9 @@
 #include "core/action/node/nodedraft.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/poweroffcheck.h"
+#include "core/model/facts/guests.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
 
 namespace Core
@@ -61,6 +63,23 @@ void requireOverrideConfirmation(ActionPlan &plan, VerbKind kind)
     plan.needs = UserRole::Administrator;
     plan.verb->kind = kind;
     plan.changes.recovers = true;
+}
+
+void listGuestsToRecover(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    PlanTable table{
+        .id = QStringLiteral("recovered"),
+        .title
+        = Message::tr("HA will then try to start these on %1", {peerOf(snapshot, node).text()}),
+        .columns = {usesResourceTerms(snapshot) ? Message::tr("Resources") : Message::tr("Guests")},
+        .rows = {}};
+    for (const GuestView &guest : guestsOf(snapshot)) {
+        if (guest.service && guest.service->owner == node && !guest.service->frozen
+            && guest.service->state != ServiceState::Failed && shouldRun(guest))
+            table.rows << QList<Message>{message("%1", {longGuestName(guest.id, guest.name)})};
+    }
+    if (!table.rows.isEmpty())
+        plan.tables << table;
 }
 
 void requireNodeIsDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,

@@ -25,4 +25,6 @@ void requireNodeIsDead(ActionPlan &plan, const NodeName &node, const ClusterSnap
                        const char *rule);
 // `kind` is used to look up the result if the program dies during the action.
 void requireOverrideConfirmation(ActionPlan &plan, VerbKind kind);
+// Adds a table of the guests that HA will start once `node` counts as fenced.
+void listGuestsToRecover(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

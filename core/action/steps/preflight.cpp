@@ -227,7 +227,7 @@ void expectStuckFencing(ActionPlan &plan, const NodeName &node, const ClusterSna
     }
     if (Finding *stop = firstWith(plan.findings, &Finding::id, QStringLiteral("guests.stop")))
         stop->text = Message::tr("Failover starts only after the cluster has fenced %1. If fencing "
-                                 "fails, acknowledge the fencing once %1 is powered off",
+                                 "fails, check the power of %1, then confirm that it is off",
                                  {node.text()});
 }
 } // namespace Core

@@ -72,7 +72,7 @@ Message describeFencingState(const Verb &verb, const ClusterSnapshot &snapshot)
             continue;
         if (*waits)
             return Message::tr(
-                "The acknowledgement had no effect: %1 is still waiting for a node to be fenced",
+                "The confirmation had no effect: %1 is still waiting for a node to be fenced",
                 {machine.name.text()});
         reportingNode = machine.name;
     }

@@ -181,8 +181,8 @@ Problem NodeAssessment::fencingFailedProblem() const
         ? message(text, arguments, down.count)
         : Message::tr("%1 cannot fence %2: HA is blocked until %2 is confirmed off", arguments);
     problem.nextStep = isConfirmedOff(m_node, m_snapshot)
-        ? Message::tr("The BMC reports that %2 is powered off. Acknowledge the fencing", arguments)
-        : Message::tr("Make sure that %2 is powered off, then acknowledge the fencing", arguments);
+        ? Message::tr("The BMC reports that %2 is powered off. Confirm that it is off", arguments)
+        : Message::tr("Make sure that %2 is powered off, then confirm that it is off", arguments);
     problem.remedy = Remedy::AckFence;
     return withOutage(problem, down);
 }

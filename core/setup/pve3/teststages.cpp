@@ -78,11 +78,12 @@ StageReport checkDrill(const SetupState &state)
 {
     StageReport report;
     if (!hasSecondMethods(state))
-        report.note("setup.drill.mains",
-                    Message::tr("Unplugging the power cord is not tested, because failover would "
-                                "fail. The BMC also loses power, so fencing fails and no guest "
-                                "restarts until you acknowledge the fencing manually. A second "
-                                "power supply or a switched PDU solves this problem."));
+        report.note(
+            "setup.drill.mains",
+            Message::tr(
+                "Unplugging the power cord is not tested, because failover would fail. The BMC "
+                "also loses power, so fencing fails and no guest restarts until you confirm that "
+                "the node is off. A second power supply or a switched PDU solves this problem."));
     if (hasPassedNetworkDrill(state) && isRecorded(state, u"power-drill"_s))
         return report.withConclusion(StageState::Done, Message::tr("Both failover tests passed"));
     if (const std::optional<StageReport> waiting = waitingForGuestReport(state))

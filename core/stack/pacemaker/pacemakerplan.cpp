@@ -198,14 +198,15 @@ void planConfirmFencing(NodeDraft &draft)
     requireOverrideConfirmation(draft.plan, VerbKind::AckFence);
     const NodeName by = pacemakerCommandNode(draft.snapshot, draft.node());
     if (!isUnclean(draft.node(), draft.snapshot))
-        draft.block("ack.victim",
-                    Message::tr("Pacemaker has no pending fencing of %1 to acknowledge",
-                                {draft.node().text()}),
-                    "rule 7");
+        draft.block(
+            "ack.victim",
+            Message::tr("Pacemaker has no pending fencing of %1 to confirm", {draft.node().text()}),
+            "rule 7");
     requireNodeIsDead(draft.plan, draft.node(), draft.snapshot, "rule 7");
     checkReplicasBeforeNodeLoss(draft.plan, draft.node(), draft.snapshot, Severity::Error);
     if (draft.plan.blocked())
         return;
+    listGuestsToRecover(draft.plan, draft.node(), draft.snapshot);
     draft.plan.touches = {by};
     const auto isSettled = [node = draft.node()](const ClusterSnapshot &now) {
         return pacemakerEntryOf(node, now) && !isUnclean(node, now);
@@ -221,8 +222,7 @@ void planConfirmFencing(NodeDraft &draft)
 
 constexpr VerbRow<NodeDraft> nodeVerbs[] = {
     {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planStonith},
-    {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Manually acknowledge the fencing of %1"),
-     planConfirmFencing},
+    {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Confirm that %1 is off"), planConfirmFencing},
     {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin %1 to the cluster"), planNodeJoin},
     {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Take %1 out of the cluster"),
      planNodeLeave},

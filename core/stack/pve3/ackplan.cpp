@@ -41,20 +41,19 @@ void checkFencer(ActionPlan &plan, const NodeName &victim, const NodeName &fence
     if (fencer.isEmpty())
         return block(
             plan, "ack.victim",
-            Message::tr(
-                "No node reports a pending fencing of %1, so there is nothing to acknowledge",
-                {victim.text()}),
+            Message::tr("No node reports a pending fencing of %1, so there is nothing to confirm",
+                        {victim.text()}),
             ackRule);
     if (snapshot.machines.value(fencer).fenceDomain.value->wait == FenceWait::Quorum)
         return block(
             plan, "ack.quorum",
             Message::tr(
-                "%1 is waiting for quorum before fencing and cannot accept an acknowledgement yet",
+                "%1 is waiting for quorum before fencing and cannot accept a confirmation yet",
                 {fencer.text()}),
             ackRule);
     note(plan, "ack.recovers",
          Message::tr("%1 will treat %2 as fenced and recover that node's HA guests. If fencing "
-                     "succeeds in the meantime, no acknowledgement is sent",
+                     "succeeds in the meantime, no confirmation is sent",
                      {fencer.text(), victim.text()}),
          ackRule);
 }
@@ -81,8 +80,8 @@ Expected<void> acknowledge(Shell &shell, const NodeName &fencer, const NodeName 
         return failure(
             ErrorKind::CommandFailed,
             Message::tr(
-                "The fence daemon on %1 did not accept the acknowledgement within %2. Either it "
-                "has already fenced %3, or the fence agent is hung",
+                "The fence daemon on %1 did not accept the confirmation within %2. Either it has "
+                "already fenced %3, or the fence agent is hung",
                 {fencer.text(), std::chrono::milliseconds(ackWaitSeconds * 1000), victim.text()}));
     return failure(ErrorKind::CommandFailed,
                    Message::tr("fence_ack_manual failed on %1", {fencer.text()}),
@@ -111,8 +110,7 @@ Step ackStep(const NodeName &fencer, const NodeName &victim)
 
 ActionPlan planAckFence(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    ActionPlan plan = nodePlan(verb, snapshot,
-                               QT_TRANSLATE_NOOP("Core", "Manually acknowledge the fencing of %1"));
+    ActionPlan plan = nodePlan(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Confirm that %1 is off"));
     requireOverrideConfirmation(plan, VerbKind::AckFence);
     if (plan.blocked())
         return plan;
@@ -122,6 +120,7 @@ ActionPlan planAckFence(const Verb &verb, const ClusterSnapshot &snapshot)
     checkReplicasBeforeNodeLoss(plan, verb.node, snapshot, Severity::Error);
     if (plan.blocked())
         return plan;
+    listGuestsToRecover(plan, verb.node, snapshot);
     plan.touches = {fencer};
     plan.steps.push_back(ackStep(fencer, verb.node));
     return plan;

@@ -49,7 +49,7 @@ void allowPowerActionOnVictim(NodeDraft &draft)
         Severity::Error, "fencing.victim",
         Message::tr("%1 is trying to fence %2. Continue only if that attempt fails. A fence device "
                     "set to “reboot” may power the node back on. %1 will keep waiting for fencing "
-                    "to succeed, so acknowledge the fencing manually once %2 is confirmed off",
+                    "to succeed, so check that %2 stays off, then confirm that it is off",
                     {draft.survivor.text(), draft.node().text()}),
         "rule 6");
 }

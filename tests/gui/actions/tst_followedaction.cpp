@@ -216,12 +216,14 @@ void TstFollowedAction::showsWhyACommandCannotBeCancelled()
 {
     Core::ActionPlan plan = FakeAction::safe();
     plan.steps[0].info.notAbortableReason = Core::message("rgmanager runs it");
+    plan.steps[0].info.pointOfNoReturn = true;
     Open open(plan);
     FakeAction::Feed *feed = open.run();
     emit feed->stepBegan(0);
     QVERIFY(open.button("recall")->isHidden());
     QVERIFY2(open.why().contains(u"cannot be cancelled: rgmanager runs it"_s),
              qPrintable(open.why()));
+    QCOMPARE(open.why().count(u"cannot be cancelled"_s), 1);
 }
 
 void TstFollowedAction::closingLeavesTheActionRunning()

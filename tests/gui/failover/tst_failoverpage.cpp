@@ -144,6 +144,17 @@ class TstFailoverPage : public QObject
 {
     Q_OBJECT
 private slots:
+    void aFailedDrillIsNeverGreen()
+    {
+        Scenario scenario;
+        scenario.prediction.state = Core::VerdictState::Ok;
+        scenario.lastSeen = QDate(2027, 1, 1);
+        scenario.failedThen = true;
+        MatrixModel model;
+        model.setContent({.scenarios = {scenario}});
+        QCOMPARE(model.headerData(0, Qt::Vertical, MatrixModel::BadgeToneRole), int(Tone::Bad));
+    }
+
     void showsTheOutcomeOfEachFailureForEachGuest()
     {
         const Desk desk(withGuests(4));

@@ -304,7 +304,7 @@ private slots:
         row("replication", "Gui::TrainingFaults", "Reconnect", "heal");
         row("replication", "Gui::HealthBanner", "Repair…", "--discard-my-data");
         row("replication", "Gui::SplitBrainDialog", "Compare the nodes", "--discard-my-data");
-        row("plug", "Gui::MainOffers", "Acknowledge…", "fence_ack_manual");
+        row("plug", "Gui::MainOffers", "Confirm it is off…", "fence_ack_manual");
         row("plug", "Gui::TrainingFaults", "Plug in", "boot");
         row("splitbrain", "Gui::SplitBrainDialog", "Continue to the repair", "clusvcadm");
         row("splitbrain", "Gui::RepairFollowUp", "Restore…", "clusvcadm");

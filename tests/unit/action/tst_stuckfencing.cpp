@@ -52,7 +52,7 @@ private slots:
                          u"Will be down until the node is fenced: web"_s);
                 QVERIFY(plan.changes.guests.value(idFromGuestName(u"web"_s)).uncertain);
                 QVERIFY(PacemakerPair::findingText(plan.findings, "guests.stop")
-                            .contains(u"acknowledge the fencing"));
+                            .contains(u"confirm that it is off"));
             }
         }
     }

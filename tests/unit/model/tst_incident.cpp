@@ -83,7 +83,7 @@ private slots:
                                 "is confirmed off"));
         QCOMPARE(
             inEnglish(one->nextStep),
-            QStringLiteral("Make sure that node1 is powered off, then acknowledge the fencing"));
+            QStringLiteral("Make sure that node1 is powered off, then confirm that it is off"));
         QCOMPARE(one->remedy, Remedy::AckFence);
         QCOMPARE(one->node, node(1));
     }

@@ -72,6 +72,7 @@ class TstOverridePlan : public QObject
     Q_OBJECT
 private slots:
     void aDeadBmcNeedsAdministratorConfirmation();
+    void thePlanNamesTheGuestsThatWillStart();
     void aBmcThatReportsOffIsReadTwiceFirst();
     void unsafeAcknowledgementsAreBlocked_data();
     void unsafeAcknowledgementsAreBlocked();
@@ -100,6 +101,20 @@ void TstOverridePlan::aDeadBmcNeedsAdministratorConfirmation()
              QStringList{u"echo absolutely | timeout 120 fence_ack_manual node2"_s});
     QVERIFY(plan.steps.front().info.pointOfNoReturn);
     QCOMPARE(plan.touches, QList<NodeName>{node(1)});
+}
+
+void TstOverridePlan::thePlanNamesTheGuestsThatWillStart()
+{
+    ClusterSnapshot s = clusterFencingNode2();
+    QList<HaService> &services = s.machines[node(1)].ha.value->services;
+    for (HaService &service : services)
+        service.owner = node(1);
+    QVERIFY(fenceAckPlan(s).tables.isEmpty());
+    services.first().owner = node(2);
+    const PlanTable table = fenceAckPlan(s).tables.value(0);
+    QCOMPARE(logText(table.title), u"HA will then try to start these on node1"_s);
+    QCOMPARE(table.rows.size(), 1);
+    QVERIFY(logText(table.rows.first().first()).startsWith(u"100"));
 }
 
 void TstOverridePlan::aBmcThatReportsOffIsReadTwiceFirst()
@@ -220,7 +235,7 @@ void TstOverridePlan::anUnresponsiveFencedIsAFailure()
     shell.answers[u"timeout 120 fence_ack_manual node2"_s] = late;
     const FakeRun run = runPlan(fenceAckPlan(clusterFencingNode2()), shell);
     QVERIFY(!run.done());
-    QVERIFY2(logText(run.error->what).contains(u"did not accept the acknowledgement"_s),
+    QVERIFY2(logText(run.error->what).contains(u"did not accept the confirmation"_s),
              qPrintable(logText(run.error->what)));
 }
 

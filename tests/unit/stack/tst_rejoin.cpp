@@ -152,8 +152,7 @@ void TstRejoin::aftermathReportsTheOverrideResult()
                 .contains(u"no fencing is pending on node1"_s));
     ClusterSnapshot s = drbdCluster();
     s.machines[node(1)].fenceDomain.value->victimNow = 2;
-    QVERIFY(
-        logText(describeStateAfterAction(verb, s)).contains(u"acknowledgement had no effect"_s));
+    QVERIFY(logText(describeStateAfterAction(verb, s)).contains(u"confirmation had no effect"_s));
     silence(s, 1);
     QVERIFY(logText(describeStateAfterAction(verb, s)).startsWith(u"no node reports"_s));
     verb.kind = VerbKind::LowerVotes;
