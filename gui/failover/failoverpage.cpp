@@ -165,31 +165,7 @@ void FailoverPage::showScenarios()
     m_parts->setVisible(m_source->replay() == nullptr);
     if (!selected())
         restoreSelection(before);
-    selectPendingRisk();
     showDetails();
-}
-
-void FailoverPage::selectRisk(const QString &id)
-{
-    if (depth() != FailureDepth::Single) {
-        m_depth->choose(int(FailureDepth::Single));
-        discardScenarios();
-    }
-    m_pendingRisk = id;
-    refresh();
-}
-
-void FailoverPage::selectPendingRisk()
-{
-    if (!m_scenarios || m_pendingRisk.isEmpty())
-        return;
-    const QList<Scenario> &rows = m_model->scenarios();
-    const auto matchingRow
-        = std::ranges::find(rows, std::exchange(m_pendingRisk, {}), [](const Scenario &row) {
-              return Core::riskId(row.prediction.failures);
-          });
-    if (matchingRow != rows.end())
-        m_matrix->setCurrentIndex(m_model->index(int(matchingRow - rows.begin()), 0));
 }
 
 // Selects the same failure as before, or else the worst one.

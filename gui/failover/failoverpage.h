@@ -32,7 +32,6 @@ public:
     void setDrillLookup(DrillLookup lookup) { m_drillLookup = std::move(lookup); }
     bool isPredicting() const { return m_predicting; }
     const Scenario *selected() const; // null if no row is selected
-    void selectRisk(const QString &id); // see Core::riskId(); waits for the predictions
     MatrixView &matrix() const { return *m_matrix; }
 
 signals:
@@ -55,7 +54,6 @@ private:
     void predict();
     void showScenarios();
     void restoreSelection(const std::optional<Scenario> &before);
-    void selectPendingRisk();
     void showDetails();
     QString emptyText() const; // empty if there is a matrix to show
     void applyFix(const GapFix &fix);
@@ -75,7 +73,6 @@ private:
     QPointer<const ClusterSource> m_source;
     QFutureWatcher<QList<Scenario>> m_watcher;
     bool m_predicting = false;
-    QString m_pendingRisk;
     Core::SnapshotPtr m_predicted; // the input of the most recently started prediction
     std::optional<QList<Scenario>> m_scenarios; // unset until the first prediction has finished
 };

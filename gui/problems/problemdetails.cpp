@@ -132,8 +132,8 @@ void ProblemDetails::show(const Core::ProblemRow &row, const ClusterSource &sour
     m_isAccepted = problem.acceptance.has_value();
     m_title->setText(problemTitle(problem));
     QStringList paragraphs{Core::rendered(problem.consequence)};
-    if (!problem.nextStep.isEmpty())
-        paragraphs << tr("Next step: %1").arg(Core::rendered(problem.nextStep));
+    if (const QString step = nextStepText(problem); !step.isEmpty())
+        paragraphs << tr("Next step: %1").arg(step);
     if (problem.acceptance)
         paragraphs << acceptanceSentence(*problem.acceptance);
     if (row.members.size() > 1)

@@ -46,7 +46,7 @@ public:
 signals:
     void remedyRequested(const Core::Problem &problem);
     void pageRequested(const QString &page, const Gui::Subject &subject);
-    // Requests that the problem be selected on the page that was just opened.
+    // Requests the fix of the problem on the page that was just opened.
     void revealRequested(const Core::Problem &problem);
     void incidentRequested(const QString &id);
     void manualRequested(const QString &problemId);

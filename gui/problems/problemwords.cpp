@@ -161,7 +161,7 @@ QString remedyText(const Core::Problem &problem)
 const Core::Problem &fixableMemberOf(const Core::ProblemRow &row)
 {
     const Core::Problem *fixable = Core::firstOf(row.members, [](const Core::Problem &member) {
-        return member.remedy != Core::Remedy::None || member.code() == u"configuration.warning";
+        return !primaryProblemFix(member).text.isEmpty();
     });
     return fixable ? *fixable : row.members.first();
 }
@@ -174,22 +174,36 @@ ProblemFix primaryProblemFix(const Core::Problem &problem)
     if (code == u"configuration.warning"
         && (!problem.nextStep.isEmpty() || problem.subject.startsWith(u"C05")))
         return {ProblemWords::tr("Fix…"), u"configuration"_s};
-    if (code == u"configuration.warning" || code == u"corosync.broken" || code == u"C15")
-        return {ProblemWords::tr("Edit"), u"configuration"_s};
-    if (code == u"setup.failed" || code.startsWith(u"health.host."))
-        return {ProblemWords::tr("Show setup"), u"setup"_s};
     if (code == u"alerts.noWatcher")
-        return {ProblemWords::tr("Set up alerts"), u"alerts"_s};
-    if (code == u"fence.path")
-        return {ProblemWords::tr("Show fencing"), u"power"_s};
-    if (concernsFailover(problem) && problem.kind != Core::ProblemKind::Check)
-        return {ProblemWords::tr("Show failover"), u"failover"_s};
-    if (problem.verdict == Core::VerdictKind::Data)
-        return {ProblemWords::tr("Show replication"), u"replication"_s};
-    if (problem.guest > 0)
-        return {ProblemWords::tr("Show guest"), u"guests"_s};
-    if (!problem.node.isEmpty())
-        return {ProblemWords::tr("Show machine"), u"nodes"_s};
+        return {ProblemWords::tr("Set up alerts…"), u"setup"_s};
+    if (!setupStageOf(problem).isEmpty())
+        return {ProblemWords::tr("Fix…"), u"setup"_s};
     return {};
+}
+
+QString setupStageOf(const Core::Problem &problem)
+{
+    static const QStringList hostSettings{
+        u"health.host.handlerRace"_s,    u"health.host.fenceHandler"_s,
+        u"health.host.missingHandler"_s, u"health.host.interface"_s,
+        u"health.host.libvirtGuests"_s,  u"health.host.unattendedUpgrades"_s};
+    const QString code = problem.code();
+    if (code == u"setup.failed")
+        return problem.subject;
+    if (code == u"alerts.noWatcher")
+        return u"alerts"_s;
+    return hostSettings.contains(code) ? u"host-settings"_s : QString();
+}
+
+QString nextStepText(const Core::Problem &problem)
+{
+    if (!problem.nextStep.isEmpty() || problem.code() != u"configuration.warning"
+        || !primaryProblemFix(problem).text.isEmpty())
+        return Core::rendered(problem.nextStep);
+    const int line = problem.evidence.value(0).firstLine;
+    if (line == 0)
+        return ProblemWords::tr("Make this change on the Configuration page, then activate it");
+    return ProblemWords::tr("Correct line %1 on the Configuration page, then activate the file")
+        .arg(line);
 }
 } // namespace Gui

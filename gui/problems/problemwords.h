@@ -23,12 +23,14 @@ QString problemAge(const Core::Problem &problem, const QDateTime &now);
 QString acceptanceSentence(const Core::Acceptance &acceptance);
 
 QString remedyText(const Core::Problem &problem); // empty if there is no remedy
-// The remedy, or else the page on which the problem is fixed.
+// A button that opens a plan, or the editor with the change made. A problem without one has steps.
 struct ProblemFix {
     QString text = {}; // empty if there is no fix
-    QString page = {};
+    QString page = {}; // where the fix opens; empty for a remedy
 };
 ProblemFix primaryProblemFix(const Core::Problem &problem);
+QString setupStageOf(const Core::Problem &problem); // the id of the stage that fixes it, if any
+QString nextStepText(const Core::Problem &problem); // may be empty
 // The member whose fix is the button of the row: a plan or an edit, if any member has one.
 const Core::Problem &fixableMemberOf(const Core::ProblemRow &row);
 } // namespace Gui

@@ -5,12 +5,14 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/jobs.h"
+#include "core/setup/setupjob.h"
 #include "core/stack/jobplans.h"
 #include "gui/actions/actionrecord.h"
 #include "gui/configuration/conffindings.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/failover/failoverpage.h"
 #include "gui/problems/problemspage.h"
+#include "gui/problems/problemwords.h"
 #include "gui/setup/setuppage.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
@@ -40,14 +42,30 @@ void openJobRemedy(MainWindow &window, const Core::Problem &problem)
     window.actionCenter().presentPlan(
         cluster, std::bind_front(resumes ? Core::planJobResumption : Core::planJobAbandonment, id));
 }
+
+// A stage that needs settings or passwords first shows its form instead of a plan.
+void openStageFix(MainWindow &window, const QString &id)
+{
+    const OpenCluster *cluster = window.clusters().current();
+    const Core::SetupChecks *checks = cluster ? cluster->setup() : nullptr;
+    if (!checks)
+        return;
+    window.page().setup().showStage(id);
+    for (const Core::StageStatus &status : checks->stages() + checks->repairs()) {
+        if (id == QLatin1StringView(status.stage->id) && checks->spec()
+            && status.report.state == Core::StageState::Ready && !status.report.needsPasswords)
+            window.actionCenter().presentPlan(cluster->name,
+                                              Core::jobPlanner(*status.stage, *checks->spec()));
+    }
+}
 } // namespace
 
 void linkProblemsPage(MainWindow &window)
 {
     const auto reveal = [&window](const Core::Problem &problem) {
         ConfPanel *configuration = window.configuration();
-        if (problem.kind == Core::ProblemKind::DesignRisk) {
-            window.page().failover().selectRisk(problem.subject);
+        if (const QString stage = setupStageOf(problem); !stage.isEmpty()) {
+            openStageFix(window, stage);
         } else if (problem.id().startsWith(u"configuration.warning:C05")) {
             emit window.page().failover().recipeRequested(ConfRecipeId::SecondMethod, 0);
         } else if (configuration && problem.code() == u"configuration.warning") {

@@ -16,6 +16,17 @@ struct ManualFix {
     const char *steps;
 };
 
+constexpr const char *restoreReadings = QT_TRANSLATE_NOOP(
+    "Core", "Reconnect any unreachable machine, and correct any error in the evidence");
+constexpr const char *correctProbeError = QT_TRANSLATE_NOOP(
+    "Core", "Correct the reported error on the node. The check then repeats automatically");
+constexpr const char *cleanUpResource = QT_TRANSLATE_NOOP(
+    "Core",
+    "Run “crm_mon -1rf” to find the failed operation, fix its cause, then clean up the resource");
+constexpr const char *activateValidVersion = QT_TRANSLATE_NOOP(
+    "Core", "On the Configuration page, choose a valid version and activate it on both nodes");
+
+// The first entry that matches applies.
 constexpr std::array manualFixes{
     ManualFix{"failover.designRisk:node-power"_L1,
               QT_TRANSLATE_NOOP("Core",
@@ -113,6 +124,67 @@ constexpr std::array manualFixes{
               QT_TRANSLATE_NOOP("Core",
                                 "Find the failed disk in /proc/mdstat, replace it, then add the "
                                 "new one with “mdadm --add”")},
+    ManualFix{"failover.designRisk"_L1,
+              QT_TRANSLATE_NOOP("Core", "Remove this single point of failure, or accept the risk")},
+    ManualFix{
+        "failover.blocked"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Remove the obstacle named above, or accept this problem if the design requires it")},
+    ManualFix{"failover.unknown"_L1, restoreReadings},
+    ManualFix{"guest.unknown"_L1, restoreReadings},
+    ManualFix{"service.unknown"_L1, restoreReadings},
+    ManualFix{"replication.unknown"_L1, restoreReadings},
+    ManualFix{"replica.unknown"_L1, restoreReadings},
+    ManualFix{"pool.unknown"_L1, restoreReadings},
+    ManualFix{"storage.unchecked"_L1, correctProbeError},
+    ManualFix{"backup.unchecked"_L1, correctProbeError},
+    ManualFix{"repair.unreadable"_L1, correctProbeError},
+    ManualFix{
+        "guest.paused"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Check that its storage has free space and accepts writes, then resume the guest")},
+    ManualFix{
+        "guest.blocked"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Run “zpool status” on the node, reconnect the missing disks, then run “zpool clear”")},
+    ManualFix{"io.suspended"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Restore the replication link, or fence the other node. Run "
+                                "“drbdadm resume-io” only once that node is off")},
+    ManualFix{"resource.failed"_L1, cleanUpResource},
+    ManualFix{"resource.stopped"_L1, cleanUpResource},
+    ManualFix{"pacemaker.failed:"_L1, cleanUpResource},
+    ManualFix{"pve.guestfailure"_L1,
+              QT_TRANSLATE_NOOP("Core", "Fix the reported error, then start the guest again")},
+    ManualFix{"replication.resync"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Keep both nodes running until the resync ends. If it stalls, "
+                                "check the replication link")},
+    ManualFix{
+        "replication.outOfSync"_L1,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "Disconnect the resource, then connect it. DRBD then resyncs the blocks that differ")},
+    ManualFix{
+        "replica.disabled"_L1,
+        QT_TRANSLATE_NOOP("Core", "Find the job with “pvesr list”, then run “pvesr enable JOB”")},
+    ManualFix{"replica.first-run"_L1,
+              QT_TRANSLATE_NOOP("Core", "Wait for the first run of the job, or replicate now")},
+    ManualFix{"corosync.broken"_L1, activateValidVersion},
+    ManualFix{"C15"_L1, activateValidVersion},
+    ManualFix{"corosync.version"_L1,
+              QT_TRANSLATE_NOOP("Core", "Run “corosync-cfgtool -R” on one node")},
+    ManualFix{"C21"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Set “protocol C” in the DRBD configuration of both nodes, then "
+                                "run “drbdadm adjust all”")},
+    ManualFix{"C22"_L1,
+              QT_TRANSLATE_NOOP("Core",
+                                "Set “after-sb-2pri disconnect” in the DRBD configuration of both "
+                                "nodes, then run “drbdadm adjust all”")},
 };
 
 bool needsGuest(Remedy remedy)

@@ -5,14 +5,12 @@
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/jobs.h"
 #include "core/model/health/problemtypes.h"
-#include "core/model/prediction/designrisks.h"
 #include "core/plan/plan.h"
 #include "gui/actions/actionsheet.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/switcher.h"
 #include "gui/configuration/conffindings.h"
 #include "gui/configuration/confpanel.h"
-#include "gui/failover/failoverpage.h"
 #include "gui/problems/acceptdialog.h"
 #include "gui/problems/problemdetails.h"
 #include "gui/problems/problemlist.h"
@@ -150,17 +148,14 @@ private slots:
         QVERIFY(desk.page.findChild<Switcher *>()->isAncestorOf(before));
     }
 
-    void aDesignRiskSelectsItsRowOnTheFailoverPage()
+    void aProblemWithoutAPlanHasStepsInsteadOfAButton()
     {
         ProblemsDesk desk(SampleCluster::healthy());
-        const FailoverPage &failover = desk.window.page().failover();
-        const QString risk
-            = Core::riskId(desk.source.monitor().view().health.failures.last().failures);
-        QVERIFY(risk != u"node-hangs:node1"); // the row that the page selects by itself
-        desk.window.showPanel(u"failover"_s);
-        emit desk.page.revealRequested({.kind = Core::ProblemKind::DesignRisk, .subject = risk});
-        QTRY_VERIFY(failover.selected());
-        QCOMPARE(Core::riskId(failover.selected()->prediction.failures), risk);
+        desk.source.monitor().setSetupProblems({Core::makeProblem(u"C21"_s, u"r1"_s, {})});
+        QVERIFY(desk.selectProblem(u"C21:r1"_s));
+        QVERIFY(desk.button(u"fixProblem"_s).isHidden());
+        QVERIFY2(desk.details().contains(u"Next step: Set “protocol C”"),
+                 qPrintable(desk.details()));
     }
 
     void aConfigurationWarningSelectsItsFindingInTheEditor()
@@ -226,7 +221,7 @@ private slots:
         desk.page.setRunningPlanLookup([&plan] { return &plan; });
         QVERIFY(desk.selectProblem(splitBrainId));
         QVERIFY(desk.details().startsWith(u"Action in progress: Repair r1"_s));
-        QCOMPARE(desk.button(u"fixProblem"_s).text(), u"Show replication"_s);
+        QVERIFY(desk.button(u"fixProblem"_s).isHidden());
         plan.job.subject = u"r2"_s;
         QVERIFY(desk.selectProblem(splitBrainId));
         QCOMPARE(desk.button(u"fixProblem"_s).text(), u"Repair…"_s);
