@@ -128,6 +128,7 @@ void ClusterMonitor::assess()
 void ClusterMonitor::advanceIncidents()
 {
     assess();
+    m_past.lanes.record(m_view, m_assessedAt); // a problem can change with time alone
     m_tracker->evaluate();
     m_incidents->mergeAcceptances(
         revocationsOfWorsenedProblems(m_acceptances, m_view.health.problems, m_now()));

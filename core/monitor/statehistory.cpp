@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/monitor/statehistory.h"
 
+#include "core/monitor/subjectstates.h"
+
 #include <algorithm>
 
 namespace Core
@@ -11,6 +13,19 @@ namespace
 int laneOrder(const Subject &subject)
 {
     return subject.kind == SubjectKind::Machine ? 0 : subject.kind == SubjectKind::Resource ? 1 : 2;
+}
+
+// The cluster takes a while to drop a node. Once it has, the doubt since the last contact is over.
+QList<LaneChange> backdateLoss(Lane &lane, const QDateTime &lastContact)
+{
+    QList<LaneChange> changes;
+    for (auto span = lane.spans.rbegin(); span != lane.spans.rend(); ++span) {
+        if (span->from < lastContact || span->tone == Tone::Ok || span->tone == Tone::Bad)
+            break;
+        span->tone = Tone::Bad;
+        changes << LaneChange{lane.subject, lane.title, *span};
+    }
+    return changes;
 }
 } // namespace
 
@@ -67,16 +82,25 @@ void StateHistory::clear()
 void StateHistory::record(const ClusterView &view, const QDateTime &at)
 {
     forgetRenamed(view);
+    const SubjectStates states(view);
     for (const Machine &machine : view.snapshot->machines) {
-        if (machine.kind == MachineKind::Node)
-            note(machineSubject(machine.name), machine.name.text(),
-                 toneOf(stateOf(machine, *view.snapshot)), at);
+        if (machine.kind != MachineKind::Node)
+            continue;
+        const Subject subject = machineSubject(machine.name);
+        if (const Problem *loss = states.lossOf(machine); loss && loss->since) {
+            const QList<LaneChange> changes
+                = backdateLoss(laneOf(subject, subject.id), loss->since->at);
+            m_changes << changes;
+            m_revision += quint64(changes.size());
+        }
+        note(subject, subject.id, states.toneOfMachine(machine), at);
     }
     for (const ReplicationView &resource : view.replication)
-        note(resourceSubject(resource.name), resource.name.text(), toneOf(resource.state), at);
+        note(resourceSubject(resource.name), resource.name.text(), states.toneOfResource(resource),
+             at);
     for (const GuestView &guest : view.guests) {
         const Subject subject = guestSubject(guest.id);
-        const Tone tone = guestTone(guest);
+        const Tone tone = states.toneOfGuest(guest);
         if (guest.highlyAvailable || tone != Tone::Neutral || find(subject) != m_lanes.end())
             note(subject, shortGuestName(guest.id, guest.name), tone, at);
     }

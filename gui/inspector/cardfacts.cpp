@@ -5,8 +5,10 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/monitor/subjectstates.h"
 #include "core/stack/resourcetree.h"
 #include "gui/base/words.h"
+#include "gui/inspector/cardfooter.h"
 #include "gui/inspector/pacemakerchips.h"
 
 #include <QCoreApplication>
@@ -159,49 +161,23 @@ QStringList quorumStatusLines(const Core::ClusterSnapshot &snapshot)
     return texts.size() == 1 ? texts : lines;
 }
 
-// ---- power
-
-bool powerReadingsDiffer(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
-{
-    QList<Core::PowerState> states;
-    for (auto reading = machine.bmc.cbegin(); reading != machine.bmc.cend(); ++reading) {
-        if (reading->known() && Core::isObserverReachable(reading.key(), snapshot))
-            states << reading->value->power;
-    }
-    return states.contains(Core::PowerState::On) && states.contains(Core::PowerState::Off);
-}
-
-void setPower(CardFacts &facts, const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
-{
-    if (machine.bmc.isEmpty())
-        return;
-    if (powerReadingsDiffer(machine, snapshot)) {
-        facts.bmc = CardText::tr("Conflicting BMC readings");
-        facts.bmcTone = Tone::Warning;
-        return;
-    }
-    switch (Core::powerProof(machine.name, snapshot)) {
-    case Core::PowerProof::On:
-        facts.bmc = CardText::tr("Powered on");
-        facts.bmcTone = Tone::Ok;
-        break;
-    case Core::PowerProof::Off:
-        facts.bmc = CardText::tr("Powered off");
-        facts.bmcTone = Tone::Bad;
-        break;
-    case Core::PowerProof::NotReported:
-        facts.bmc = Core::isMachineReachable(machine) ? CardText::tr("No BMC data")
-                                                      : CardText::tr("Power state unknown");
-        break;
-    }
-}
-
 // ---- guests
 
-QString chipNote(const Core::GuestView &guest, const ClusterView &view)
+QString riskNote(const Core::Problem &problem)
+{
+    if (problem.verdict == Core::VerdictKind::Failover)
+        return CardText::tr("failover at risk");
+    return problem.verdict == Core::VerdictKind::Data ? CardText::tr("data at risk")
+                                                      : CardText::tr("to check");
+}
+
+QString chipNote(const Core::GuestView &guest, const ClusterView &view,
+                 const Core::SubjectStates &states)
 {
     if (!guest.movingTo.isEmpty())
-        return guestPlacementText(guest);
+        return guestPlacementText(guest, states);
+    if (states.isDownWithNode(guest))
+        return CardText::tr("down");
     if (Core::runsTwice(guest))
         return CardText::tr("running twice");
     if (guest.ownerLost || guest.mayRunTwice)
@@ -213,6 +189,8 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view)
         return Core::word(*guest.service);
     if (guest.state != Core::GuestState::Running)
         return Words::guest(guest.state);
+    if (const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id)))
+        return riskNote(*problem);
     if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
         return CardText::tr("from %1").arg(home->node.text());
     return {};
@@ -232,28 +210,43 @@ bool isShownOn(const Core::GuestView &guest, const Core::NodeName &node, const C
     return node == (withGroup.isEmpty() ? view.homes.value(guest.id).now : withGroup);
 }
 
-QList<ChipFacts> guestChipsOnNode(const Core::NodeName &node, const ClusterView &view)
+QList<ChipFacts> guestChipsOnNode(const Core::NodeName &node, const ClusterView &view,
+                                  const Core::SubjectStates &states)
 {
     QList<ChipFacts> chips;
     for (const Core::GuestView &guest : view.guests) {
         if (!isShownOn(guest, node, view))
             continue;
         const bool migrating = !guest.movingTo.isEmpty();
+        const Tone tone = states.toneOfGuest(guest);
+        const bool isDown
+            = states.isDownWithNode(guest) || (guest.hosts.isEmpty() && tone == Tone::Bad);
         chips << ChipFacts{.id = guest.id,
                            .text = Core::longGuestName(guest.id, guest.name),
-                           .note = chipNote(guest, view),
+                           .note = chipNote(guest, view, states),
                            .brief
                            = migrating ? QStringLiteral("→ ") + guest.movingTo.text() : QString(),
                            .highlyAvailable = guest.highlyAvailable,
-                           .tone = guestTone(guest),
-                           .migrating = migrating};
+                           .tone = tone,
+                           .migrating = migrating,
+                           .isDown = isDown};
     }
     return withGroupsAndClones(chips, node, *view.snapshot);
 }
+
+// The card's state and its other lines already describe these problems.
+bool isEvidentOnCard(const Core::Problem &problem)
+{
+    using enum Core::ProblemKind;
+    return Core::isNodeProblem(problem.kind) || problem.kind == NodeMaintenance
+        || problem.kind == QuorumLost || problem.kind == QuorumServerLost;
+}
 } // namespace
 
-QString guestPlacementText(const Core::GuestView &guest)
+QString guestPlacementText(const Core::GuestView &guest, const Core::SubjectStates &states)
 {
+    if (states.isDownWithNode(guest))
+        return CardText::tr("down");
     if (!guest.movingTo.isEmpty())
         return Words::joined({CardText::tr("migrating to %1").arg(guest.movingTo.text()),
                               guest.moved ? Words::percent(*guest.moved * 100) : QString()});
@@ -292,11 +285,13 @@ CardFacts cardFacts(const Core::Machine &machine, const ClusterView &view,
                     const ClusterSource &source)
 {
     const Core::ClusterSnapshot &snapshot = *view.snapshot;
+    const Core::SubjectStates states(view);
     CardFacts facts;
     facts.name = machine.name;
     facts.kind = machine.kind;
-    facts.tone = toneOf(Core::stateOf(machine, snapshot));
-    facts.word = cardStateText(machine, snapshot);
+    facts.tone = states.hasGoneSilent(machine) ? Tone::Bad : states.toneOfMachine(machine);
+    const bool isLost = states.lossOf(machine) && !Core::isConfirmedOff(machine, snapshot);
+    facts.word = isLost ? CardText::tr("Lost") : cardStateText(machine, snapshot);
     facts.stale = !Core::isMachineReachable(machine);
     if (const QString since = unreachableSinceText(machine, snapshot, source); !since.isEmpty())
         facts.lines << since;
@@ -309,9 +304,12 @@ CardFacts cardFacts(const Core::Machine &machine, const ClusterView &view,
         facts.title = machine.name.text();
         facts.lines << haLines(machine, snapshot);
         facts.views = peerMembershipLines(machine, snapshot);
-        facts.chips = guestChipsOnNode(machine.name, view);
+        facts.chips = guestChipsOnNode(machine.name, view, states);
     }
-    setPower(facts, machine, snapshot);
+    const Core::Problem *problem = states.worstProblemOf(machineSubject(machine.name));
+    if (problem && !isEvidentOnCard(*problem))
+        facts.lines << Core::rendered(problem->title);
+    fillCardFooter(facts, machine, snapshot, source);
     return facts;
 }
 

@@ -7,6 +7,11 @@
 #include "gui/base/subject.h"
 #include "gui/inspector/buttonfacts.h"
 
+namespace Core
+{
+class SubjectStates;
+}
+
 namespace Gui
 {
 // A guest, or the instance of a Pacemaker clone, on a node's card.
@@ -20,6 +25,7 @@ struct ChipFacts {
     bool migrating = false;
     QString group = {}; // its Pacemaker group
     QString role = {}; // the Pacemaker role of a clone instance, such as "Promoted"
+    bool isDown = false; // it should run, and runs nowhere
     friend bool operator==(const ChipFacts &, const ChipFacts &) = default;
 };
 
@@ -42,6 +48,8 @@ struct CardFacts {
     QStringList views; // one line per observer if they disagree or the machine is unreachable
     bool stale = false; // the machine is unreachable
     QList<ChipFacts> chips; // the members of a group are in start order
+    QList<ChipFacts> pools; // the ZFS pools, worst first
+    QString watchdog; // the state of the watchdog or of SBD; empty if there is none
     QString bmc; // the power state; empty if no BMC was queried
     Tone bmcTone = Tone::Unknown;
     // The remaining fields are set only by the scene of a live cluster.
@@ -56,7 +64,8 @@ CardFacts cardFacts(const Core::Machine &machine, const ClusterView &view,
 QList<CardFacts> allCards(const ClusterView &view, const ClusterSource &source);
 // The power state that each observer read from the BMC, with its age.
 QStringList powerReadings(const Core::Machine &machine, const ClusterSource &source);
-QString guestPlacementText(const Core::GuestView &guest); // "running on node1"
+// "running on node1"
+QString guestPlacementText(const Core::GuestView &guest, const Core::SubjectStates &states);
 // "In maintenance" or "In standby"; empty if the HA manager reports neither.
 QString maintenanceStateText(const Core::NodeName &node, const Core::ClusterSnapshot &snapshot);
 } // namespace Gui

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/monitor/subjectstates.h"
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
@@ -123,12 +124,15 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
 {
     InspectorFacts facts;
     facts.title = Core::longGuestName(guest.id, guest.name);
-    facts.badge = Words::guest(guest.state);
-    facts.tone = guestTone(guest);
-    facts.note = guestPlacementText(guest);
+    const Core::SubjectStates states(view);
+    facts.tone = states.toneOfGuest(guest);
+    facts.note = guestPlacementText(guest, states);
+    facts.badge = states.isDownWithNode(guest) ? facts.note : Words::guest(guest.state);
     if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
         facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
+    if (const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id)))
+        facts.facts << Fact{GuestText::tr("Problem"), Core::rendered(problem->title), facts.tone};
     facts.facts << guestFailureFacts(guest, view, source.now())
                 << guestLoadAndReplicaFacts(guest, *view.snapshot)
                 << Fact{GuestText::tr("Usual node"),

@@ -3,6 +3,7 @@
 #include "gui/tables/guestmodel.h"
 
 #include "core/model/health/replicationjob.h"
+#include "core/monitor/subjectstates.h"
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
@@ -76,11 +77,13 @@ Cell haSinceCell(const Core::GuestView &guest, const QDate &today)
             .order = at.toMSecsSinceEpoch()};
 }
 
-Cell guestStateCell(const Core::GuestView &guest, const QMap<int, Core::GuestFailure> &failures)
+Cell guestStateCell(const Core::GuestView &guest, const QMap<int, Core::GuestFailure> &failures,
+                    const Core::SubjectStates &states)
 {
     if (guest.isTemplate)
         return plainCell(GuestModel::tr("template"));
-    Cell cell{.text = guestPlacementText(guest), .tone = guestTone(guest), .sign = true};
+    Cell cell{
+        .text = guestPlacementText(guest, states), .tone = states.toneOfGuest(guest), .sign = true};
     if (const auto failure = failures.constFind(guest.id); failure != failures.cend()) {
         cell.text = Words::joined({cell.text, Core::rendered(Core::summaryOf(*failure))});
         cell.tone = cell.tone == Tone::Bad ? Tone::Bad : Tone::Warning;
@@ -180,6 +183,7 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
     setUnusedColumns(unused);
     const QDateTime now = source.now();
     const QDate today = now.toLocalTime().date();
+    const Core::SubjectStates states(view);
     const auto failures = Core::guestFailuresOf(view.guests, snapshot, now);
     const auto backups = Core::guestBackupsOf(snapshot);
     const QHash<int, Cell> replicas = replicaCells(snapshot);
@@ -192,7 +196,7 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
             guestSubject(guest.id),
             {{Core::shortGuestName(guest.id, guest.name), Tone::Neutral, false, true, guest.id},
              plainCell(guest.name.text()),
-             guestStateCell(guest, failures),
+             guestStateCell(guest, failures, states),
              load.cpu,
              load.memory,
              load.uptime,

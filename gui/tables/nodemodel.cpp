@@ -4,6 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/resourceterms.h"
+#include "core/model/health/statejudgement.h"
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
 
@@ -85,8 +86,9 @@ QString haText(const Core::Machine &machine, const Core::ClusterSnapshot &snapsh
 Cell machineStateCell(const CardFacts &card, const Core::ClusterSnapshot &snapshot)
 {
     const QString maintenance = maintenanceStateText(card.name, snapshot);
-    if (card.tone == Tone::Ok && !maintenance.isEmpty())
-        return {.text = maintenance, .tone = Tone::Warning, .sign = true};
+    if (!maintenance.isEmpty()
+        && Core::stateOf(Core::machineOf(snapshot, card.name), snapshot) == Core::VerdictState::Ok)
+        return {.text = maintenance, .tone = worse(card.tone, Tone::Warning), .sign = true};
     return {.text = Words::joined({card.word, maintenance}), .tone = card.tone, .sign = true};
 }
 } // namespace

@@ -5,6 +5,8 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 
 namespace Gui
 {
@@ -15,6 +17,8 @@ struct CardLayoutText {
 };
 
 constexpr qreal chipStep = Grid::chipHeight + Grid::chipGap;
+constexpr qreal narrowestColumn = 136;
+constexpr qsizetype mostPoolRows = 2;
 
 // A single chip, or the members of a group.
 using ChipBlock = QList<ChipFacts>;
@@ -30,12 +34,29 @@ qreal blockHeight(const ChipBlock &block)
     return frame + chipStep * qreal(block.size());
 }
 
-qreal blocksHeight(const QList<ChipBlock> &blocks)
+qreal rowsHeight(qsizetype chips, int columns)
+{
+    const qsizetype rows = (chips + columns - 1) / columns;
+    return chipStep * qreal(rows);
+}
+
+// A group takes the full width, and single chips share their rows.
+qreal blocksHeight(const QList<ChipBlock> &blocks, int columns)
 {
     qreal height = 0;
-    for (const ChipBlock &block : blocks)
-        height += blockHeight(block);
-    return height;
+    qsizetype singles = 0;
+    for (const ChipBlock &block : blocks) {
+        if (isGroupBlock(block))
+            height += blockHeight(block) + rowsHeight(std::exchange(singles, 0), columns);
+        else
+            ++singles;
+    }
+    return height + rowsHeight(singles, columns);
+}
+
+int mostColumns(qreal width)
+{
+    return width >= 2 * narrowestColumn + Grid::chipGap ? 2 : 1;
 }
 
 // In a simulation, the promoted role of a clone moves to a node that has an instance already.
@@ -75,6 +96,8 @@ Tone worstChipTone(const QList<ChipFacts> &chips)
 // Blocks with a lower rank stay visible longer.
 int visibilityRank(const ChipBlock &block)
 {
+    if (std::ranges::any_of(block, &ChipFacts::isDown))
+        return 0;
     switch (worstChipTone(block)) {
     case Tone::Bad:
         return 0;
@@ -95,7 +118,9 @@ CardRow summaryRow(const QString &text, const QList<ChipFacts> &hidden, const QR
     summary.text = text;
     summary.tone = worstChipTone(hidden);
     const int affected = int(std::ranges::count(hidden, summary.tone, &ChipFacts::tone));
-    if (summary.tone == Tone::Unknown)
+    if (const int down = int(std::ranges::count_if(hidden, &ChipFacts::isDown)); down > 0)
+        summary.note = CardLayoutText::tr("%n down", nullptr, down);
+    else if (summary.tone == Tone::Unknown)
         summary.note = CardLayoutText::tr("%n unknown", nullptr, affected);
     else if (summary.tone == Tone::Bad || summary.tone == Tone::Warning)
         summary.note = CardLayoutText::tr("%n to check", nullptr, affected);
@@ -110,48 +135,105 @@ QRectF takeTop(QRectF &space, qreal height)
     return band;
 }
 
-QRectF takeChipRect(QRectF &space)
+// Hands out the places of chips, from left to right and then downwards.
+class ChipGrid
 {
-    return takeTop(space, chipStep).adjusted(0, 0, 0, -Grid::chipGap);
-}
+public:
+    ChipGrid(const QRectF &space, int columns) : m_space(space), m_columns(columns) { }
 
-void appendBlock(QList<CardRow> &rows, const ChipBlock &block, QRectF &space)
-{
-    QRectF inside = takeTop(space, blockHeight(block));
-    if (isGroupBlock(block)) {
-        ChipFacts title;
-        title.text = CardLayoutText::tr("Group %1").arg(block.first().group);
-        rows << CardRow{CardRow::Kind::Group, title, inside.adjusted(0, 0, 0, -Grid::chipGap)};
-        inside.adjust(4, Grid::groupTitleHeight, -4, 0);
+    // The places that would remain after a full-width band of that height; negative if it is too
+    // tall.
+    int placesAfterBand(qreal height) const
+    {
+        return int(std::floor((m_space.height() - height) / chipStep)) * m_columns;
     }
+    int places() const { return placesAfterBand(0) + m_freeInRow; }
+
+    QRectF takeBand(qreal height)
+    {
+        m_freeInRow = 0;
+        return takeTop(m_space, height);
+    }
+
+    QRectF takePlace()
+    {
+        if (m_freeInRow == 0) {
+            takeTop(m_space, chipStep);
+            m_freeInRow = m_columns;
+        }
+        const qreal step = (m_space.width() + Grid::chipGap) / m_columns;
+        const int column = m_columns - m_freeInRow--;
+        return {m_space.left() + step * column, m_space.top() - chipStep, step - Grid::chipGap,
+                Grid::chipHeight};
+    }
+
+private:
+    QRectF m_space;
+    int m_columns;
+    int m_freeInRow = 0;
+};
+
+void appendGroup(QList<CardRow> &rows, const ChipBlock &block, const QRectF &box)
+{
+    ChipFacts title;
+    title.text = CardLayoutText::tr("Group %1").arg(block.first().group);
+    rows << CardRow{CardRow::Kind::Group, title, box.adjusted(0, 0, 0, -Grid::chipGap)};
+    ChipGrid members(box.adjusted(4, Grid::groupTitleHeight, -4, 0), 1);
     for (const ChipFacts &chip : block)
-        rows << CardRow{CardRow::Kind::Chip, chip, takeChipRect(inside)};
+        rows << CardRow{CardRow::Kind::Chip, chip, members.takePlace()};
 }
 
-QList<CardRow> cardRows(QList<ChipBlock> blocks, QRectF space)
+QList<CardRow> cardRows(QList<ChipBlock> blocks, const QRectF &space)
 {
-    if (blocksHeight(blocks) > space.height())
+    const int columns = blocksHeight(blocks, 1) > space.height() ? mostColumns(space.width()) : 1;
+    if (blocksHeight(blocks, columns) > space.height())
         std::ranges::stable_sort(blocks, {}, visibilityRank);
+    ChipGrid grid(space, columns);
     QList<CardRow> rows;
     QList<ChipFacts> hidden;
     for (qsizetype i = 0; i < blocks.size(); ++i) {
         const ChipBlock &block = blocks[i];
-        const bool isLast = i == blocks.size() - 1;
-        const qreal available = space.height() - (isLast ? 0 : chipStep); // keeps a summary row
-        if (!hidden.isEmpty() || available < chipStep)
+        const int reserved = i == blocks.size() - 1 ? 0 : 1; // for the summary
+        if (!hidden.isEmpty() || grid.places() <= reserved)
             hidden << block;
-        else if (blockHeight(block) <= available)
-            appendBlock(rows, block, space);
+        else if (!isGroupBlock(block))
+            rows << CardRow{CardRow::Kind::Chip, block.first(), grid.takePlace()};
+        else if (grid.placesAfterBand(blockHeight(block)) >= reserved)
+            appendGroup(rows, block, grid.takeBand(blockHeight(block)));
         else
             rows << summaryRow(QStringLiteral("%1 (%2)").arg(block.first().group).arg(block.size()),
-                               block, takeChipRect(space));
+                               block, grid.takePlace());
     }
     if (hidden.isEmpty())
         return rows;
     const int count = int(hidden.size());
     const QString text = rows.isEmpty() ? CardLayoutText::tr("%n guest(s)", nullptr, count)
                                         : CardLayoutText::tr("%n more", nullptr, count);
-    return rows << summaryRow(text, hidden, takeChipRect(space));
+    return rows << summaryRow(text, hidden, grid.takePlace());
+}
+
+// The height for two rows, or for all guests that have failed and a summary of the others.
+qreal leastGuestsHeight(const QList<ChipBlock> &blocks, int columns)
+{
+    QList<ChipBlock> failed = blocks;
+    if (failed.removeIf([](const ChipBlock &block) { return visibilityRank(block) > 0; }) > 0)
+        failed << ChipBlock{ChipFacts()};
+    return std::max(std::min(blocksHeight(blocks, columns), 2 * chipStep),
+                    blocksHeight(failed, columns));
+}
+
+qreal poolsHeight(const CardFacts &card)
+{
+    return chipStep * qreal(std::min(card.pools.size(), mostPoolRows));
+}
+
+QList<CardRow> poolRows(const QList<ChipFacts> &pools, const QRectF &space)
+{
+    ChipGrid grid(space, pools.size() > mostPoolRows ? mostColumns(space.width()) : 1);
+    QList<CardRow> rows;
+    for (const ChipFacts &pool : pools.mid(0, grid.places()))
+        rows << CardRow{CardRow::Kind::Chip, pool, grid.takePlace()};
+    return rows;
 }
 
 // The returned rectangles have a height but no position yet.
@@ -203,7 +285,8 @@ qreal cardHeight(const CardFacts &card)
     if (card.kind == Core::MachineKind::QuorumServer)
         return std::max(headAndNotes, Grid::headHeight + Grid::lineHeight) + 8;
     return headAndNotes + Grid::gaugeHeight * qreal(card.gauges.size()) + Grid::chipGap
-        + blocksHeight(groupChipsIntoBlocks(card.chips)) + faultRowHeight(card) + Grid::footHeight;
+        + blocksHeight(groupChipsIntoBlocks(card.chips), 1) + poolsHeight(card)
+        + faultRowHeight(card) + Grid::footHeight;
 }
 
 CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
@@ -220,9 +303,19 @@ CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
 
     const QList<ChipBlock> blocks = groupChipsIntoBlocks(card.chips);
     const QList<CardNote> notes = cardNotes(card);
-    const qreal minGuestsHeight = Grid::chipGap + std::min(blocksHeight(blocks), 2 * chipStep);
+    const int columns = mostColumns(space.width());
+    const qreal minGuestsHeight = Grid::chipGap + leastGuestsHeight(blocks, columns);
+    QList<CardRow> pools;
+    if (poolsHeight(card) + notesHeight(notes) + minGuestsHeight <= space.height()) {
+        space.setBottom(space.bottom() - poolsHeight(card));
+        pools
+            = poolRows(card.pools, {space.bottomLeft(), QSizeF(space.width(), poolsHeight(card))});
+    }
+    // The gauges also give way if that makes all guests fit.
+    const qreal allGuestsHeight = Grid::chipGap + blocksHeight(blocks, columns);
+    const qreal room = space.height() - notesHeight(notes);
     const qreal gaugesHeight = Grid::gaugeHeight * qreal(card.gauges.size());
-    if (gaugesHeight + notesHeight(notes) + minGuestsHeight <= space.height())
+    if (gaugesHeight + (allGuestsHeight <= room ? allGuestsHeight : minGuestsHeight) <= room)
         layout.gauges = takeTop(space, gaugesHeight);
     for (CardNote note : notes) {
         if (note.rect.height() + minGuestsHeight > space.height())
@@ -231,7 +324,7 @@ CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
         layout.notes << note;
     }
     takeTop(space, Grid::chipGap);
-    layout.rows = cardRows(blocks, space);
+    layout.rows = cardRows(blocks, space) + pools;
     return layout;
 }
 } // namespace Gui

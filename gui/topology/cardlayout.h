@@ -50,7 +50,7 @@ struct CardLayout {
 };
 
 qreal cardHeight(const CardFacts &card); // the height that shows all parts
-// If the height is insufficient, the guests are collapsed first, then the gauges and finally the
-// notes are dropped.
+// If the height is insufficient, the guests take two columns, then the healthy ones are collapsed.
+// The gauges, the pools and finally the notes give way to guests that have failed.
 CardLayout cardLayout(const CardFacts &card, const QSizeF &size);
 } // namespace Gui

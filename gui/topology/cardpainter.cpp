@@ -183,6 +183,8 @@ void CardPainter::paintPower(const CardFacts &card, const QRectF &rect)
         text = card.stale ? tr("Power state unknown") : tr("Powered on");
         tone = card.stale ? Tone::Unknown : Tone::Ok;
     }
+    if (!card.watchdog.isEmpty())
+        text = card.bmc.isEmpty() ? card.watchdog : QString(text + u'\n' + card.watchdog);
     const QRectF icon = centredBand(rect, rect.left() + 2, {13, 13});
     m_painter.setPen(QPen(toneColor(m_colors, tone), 1.5, Qt::SolidLine, Qt::RoundCap));
     m_painter.drawArc(icon, 125 * 16, 290 * 16);

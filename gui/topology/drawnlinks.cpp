@@ -86,7 +86,7 @@ QList<LinkFacts> collapsedResources(QList<LinkFacts> resources, qsizetype rows)
     rest.a = worst.a;
     rest.b = worst.b;
     rest.tone = rest.toneA = rest.toneB = worst.tone;
-    rest.label = worst.tone == Tone::Ok
+    rest.label = worst.tone == Tone::Ok && worst.subject.kind == SubjectKind::Resource
         ? DrawnLinkText::tr("%n volume(s) in sync", nullptr, count)
         : DrawnLinkText::tr("%1 (+%2)").arg(worst.label).arg(count - 1);
     rest.fault = worst.fault;
@@ -99,6 +99,8 @@ QList<LinkFacts> drawnLinks(const QList<LinkFacts> &links, const QList<Core::Nod
 {
     using enum Core::LinkKind;
     QList<LinkFacts> drawn = linksOfKind(links, ClusterNetwork);
+    for (qsizetype i = 0; i + 1 < drawn.size(); ++i)
+        drawn[i].fault = {}; // one button cuts them all
     drawn << collapsedResources(linksOfKind(links, Replication),
                                 std::max<qsizetype>(1, replicationRows));
     if (nodes.size() == 2) {

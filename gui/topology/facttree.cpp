@@ -63,6 +63,10 @@ QList<FactTree::Line> FactTree::linesOf(const CardFacts &card)
                       state.isEmpty() ? toneDisplayName(chip.tone) : state, chip.tone,
                       subjectOf(chip)};
     }
+    for (const ChipFacts &pool : card.pools)
+        lines << Line{pool.text, pool.note, pool.tone, {}};
+    if (!card.watchdog.isEmpty())
+        lines << Line{card.watchdog, {}, Tone::Neutral, {}};
     if (!card.bmc.isEmpty())
         lines << Line{card.bmc, {}, card.bmcTone, {}};
     return lines;

@@ -25,11 +25,19 @@ LinkPlace routeToQuorumServer(const QRectF &node, const QRectF &server)
 }
 } // namespace
 
+qreal extraClusterLinksHeight(const QList<LinkFacts> &links)
+{
+    const auto count = std::ranges::count(links, Core::LinkKind::ClusterNetwork, &LinkFacts::kind);
+    return Grid::clusterLinkStep * qreal(std::max<qsizetype>(count - 1, 0));
+}
+
 QMap<QString, LinkPlace> routeTopologyLinks(const QMap<Core::NodeName, QRectF> &cards,
                                             const QList<LinkFacts> &links)
 {
     QMap<QString, LinkPlace> places;
     int resources = 0;
+    int clusterLinks = 0;
+    const qreal pipeTop = Grid::pipeTop + extraClusterLinksHeight(links);
     for (const LinkFacts &link : links) {
         if (!cards.contains(link.a) || !cards.contains(link.b))
             continue;
@@ -37,11 +45,13 @@ QMap<QString, LinkPlace> routeTopologyLinks(const QMap<Core::NodeName, QRectF> &
         const QRectF b = cards.value(link.b);
         switch (link.kind) {
         case Core::LinkKind::ClusterNetwork:
-            places.insert(link.key, routeBetweenNodes(a, b, Grid::linkTop));
+            places.insert(
+                link.key,
+                routeBetweenNodes(a, b, Grid::linkTop + Grid::clusterLinkStep * clusterLinks++));
             break;
         case Core::LinkKind::Replication:
             places.insert(link.key,
-                          routeBetweenNodes(a, b, Grid::pipeTop + Grid::linkStep * resources++));
+                          routeBetweenNodes(a, b, pipeTop + Grid::linkStep * resources++));
             break;
         case Core::LinkKind::Ipmi:
             places.insert(link.key, routeBetweenNodes(a, b, a.height() - Grid::fencingRise));

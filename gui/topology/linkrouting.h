@@ -6,6 +6,7 @@
 
 namespace Gui
 {
+qreal extraClusterLinksHeight(const QList<LinkFacts> &links); // for those after the first
 // Places the result of drawnLinks() between the cards.
 QMap<QString, LinkPlace> routeTopologyLinks(const QMap<Core::NodeName, QRectF> &cards,
                                             const QList<LinkFacts> &links);

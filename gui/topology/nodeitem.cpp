@@ -81,7 +81,7 @@ void NodeItem::updateToolTip()
         lines << gauge.name + u' ' + gauge.text;
     for (const CardRow &row : std::as_const(m_layout.rows))
         lines << Words::joined({row.chip.text, row.chip.role, row.chip.note});
-    lines << m_facts.bmc;
+    lines << m_facts.bmc << m_facts.watchdog;
     lines.removeAll(QString());
     setToolTip(lines.join(u'\n'));
 }

@@ -25,6 +25,8 @@ CardFacts withoutLiveValues(CardFacts card)
     card.lines.clear();
     card.views.clear();
     card.reason.clear();
+    card.pools.clear();
+    card.watchdog.clear();
     card.bmc = node ? SimulationText::tr("BMC") : QString();
     card.bmcTone = card.bmcTone == Tone::Unknown ? Tone::Neutral : card.bmcTone;
     for (ChipFacts &chip : card.chips) {

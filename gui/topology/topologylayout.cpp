@@ -78,9 +78,10 @@ RowOfCards nodeRow(const QSizeF &room, qsizetype nodes, bool hasServer)
     return row;
 }
 
-qreal heightForLinks(qsizetype replicationRows)
+qreal heightForLinks(const QList<LinkFacts> &links, qsizetype replicationRows)
 {
-    return Grid::pipeTop + Grid::linkStep * qreal(replicationRows) + Grid::fencingRise;
+    return Grid::pipeTop + extraClusterLinksHeight(links) + Grid::linkStep * qreal(replicationRows)
+        + Grid::fencingRise;
 }
 
 void placeRow(QMap<Core::NodeName, QRectF> &places, const QList<Core::NodeName> &names,
@@ -123,14 +124,15 @@ TopologyLayout topologyLayout(const QList<CardFacts> &cards, const QList<LinkFac
     const QList<Core::NodeName> servers = namesOfKind(cards, QuorumServer);
     RowOfCards row = nodeRow(room, nodes.size(), !servers.isEmpty());
     TopologyLayout layout;
-    layout.drawn
-        = drawnLinks(links, nodes, qsizetype((row.height - heightForLinks(0)) / Grid::linkStep));
+    layout.drawn = drawnLinks(links, nodes,
+                              qsizetype((row.height - heightForLinks(links, 0)) / Grid::linkStep));
     const auto resources
         = std::ranges::count(layout.drawn, Core::LinkKind::Replication, &LinkFacts::kind);
     // Spare height keeps the buttons in place while guests and notes come and go.
     const qreal usual = floorToGrid(std::max(288.0, room.height() * 0.45));
-    row.height = std::min(row.height,
-                          std::max({usual, tallestCard(cards, Node), heightForLinks(resources)}));
+    row.height = std::min(
+        row.height,
+        std::max({usual, tallestCard(cards, Node), ceilToGrid(heightForLinks(links, resources))}));
     const qreal serverHeight
         = std::min(tallestCard(cards, QuorumServer), row.top - sceneMargin - 24);
     placeRow(layout.cards, servers, {sceneMargin, serverHeight, serverWidth, 48});

@@ -16,7 +16,8 @@ namespace Grid
 {
 constexpr qreal linkTop = 32; // the cluster link, below the top of the cards
 constexpr qreal linkStep = 44; // fits a label and a button below it
-constexpr qreal pipeTop = linkTop + linkStep; // the first replication link
+constexpr qreal clusterLinkStep = 26; // between corosync links, which share one button
+constexpr qreal pipeTop = linkTop + linkStep; // the first replication link, below one cluster link
 constexpr qreal fencingRise = 36; // the fencing link, above the bottom of the cards
 } // namespace Grid
 

@@ -3,6 +3,7 @@
 #include "gui/topology/topologyscene.h"
 
 #include "core/model/facts/freshfacts.h"
+#include "gui/inspector/topologylinks.h"
 #include "gui/topology/linkrouting.h"
 
 #include <QGraphicsSceneMouseEvent>
@@ -56,7 +57,7 @@ bool TopologyScene::show(const ClusterView &view, const ClusterSource &source)
         if (card.kind == Core::MachineKind::Node)
             card.gauges = m_gauges.update(Core::machineOf(*view.snapshot, card.name), source);
     }
-    return show(cards, allLinks(view));
+    return show(cards, topologyLinks(view));
 }
 
 bool TopologyScene::show(const QList<CardFacts> &cards, const QList<LinkFacts> &links)

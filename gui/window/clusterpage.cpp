@@ -3,7 +3,7 @@
 #include "gui/window/clusterpage.h"
 
 #include "core/incidents/incidentstore.h"
-#include "core/monitor/clustermonitor.h"
+#include "core/monitor/bannerproblem.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalpanel.h"
@@ -237,7 +237,8 @@ void ClusterPage::showVerdicts()
         health.nextFailure = {.headline = progress};
     }
     m_banner->show(health);
-    std::optional<Core::TrackedProblem> leading = cluster.monitor.leadingProblem();
+    std::optional<Core::TrackedProblem> leading
+        = Core::bannerProblemOf(cluster.monitor, cluster.source->now());
     if (leading)
         insertClusterName(leading->problem, cluster.view.snapshot->clusterName);
     const ActionRecord *action = m_center.runningActionOn(cluster.name);

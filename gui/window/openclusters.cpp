@@ -3,6 +3,7 @@
 #include "gui/window/openclusters.h"
 
 #include "core/incidents/incidentstore.h"
+#include "core/monitor/bannerproblem.h"
 #include "core/setup/setupchecks.h"
 
 #include <algorithm>
@@ -64,7 +65,7 @@ Tone OpenClusters::tone(const QString &name) const
         return Tone::Unknown;
     const Core::Health &health = cluster->view.health;
     Tone tone = worse(toneOf(health.service.state), toneOf(health.data.state));
-    if (const auto leading = cluster->monitor.leadingProblem())
+    if (const auto leading = Core::bannerProblemOf(cluster->monitor, cluster->source->now()))
         tone = worse(tone, toneOf(leading->problem.state)); // at least as severe as the banner
     return worse(tone, toneOf(health.nextFailure.state));
 }
@@ -80,7 +81,7 @@ QString OpenClusters::worstVerdictText(const QString &name) const
         if (toneOf(verdict->state) == worst)
             return Core::rendered(verdict->headline);
     }
-    const auto leading = cluster->monitor.leadingProblem();
+    const auto leading = Core::bannerProblemOf(cluster->monitor, cluster->source->now());
     return leading ? Core::rendered(leading->problem.title) : QString();
 }
 

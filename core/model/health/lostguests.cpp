@@ -14,15 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-bool wasLastSeenOn(const Machine &node, const GuestView &guest)
-{
-    if (!guest.hosts.isEmpty())
-        return false;
-    if (guest.service)
-        return guest.service->owner == node.name && shouldRun(guest);
-    return node.running.value && node.running.value->ids.contains(guest.id);
-}
-
 // If the profile has a host name or a management address, the first link stands for the LAN.
 bool isLinkOfSshDown(const Machine &node, const Machine &peer)
 {
@@ -37,6 +28,15 @@ bool isLinkOfSshDown(const Machine &node, const Machine &peer)
         && firstWith(links, &CorosyncLink::connected, true);
 }
 } // namespace
+
+bool wasLastSeenOn(const Machine &node, const GuestView &guest)
+{
+    if (!guest.hosts.isEmpty())
+        return false;
+    if (guest.service)
+        return guest.service->owner == node.name && shouldRun(guest);
+    return node.running.value && node.running.value->ids.contains(guest.id);
+}
 
 void addNetworkLosses(Problems &problems, const QList<GuestView> &guests,
                       const ClusterSnapshot &snapshot)

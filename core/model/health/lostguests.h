@@ -7,6 +7,8 @@
 
 namespace Core
 {
+// Whether the guest runs on no reachable node, and was running on `node` at the last contact.
+bool wasLastSeenOn(const Machine &node, const GuestView &guest);
 // A member that has lost SSH and the cluster link of the same network has lost its users too.
 void addNetworkLosses(Problems &problems, const QList<GuestView> &guests,
                       const ClusterSnapshot &snapshot);

@@ -206,11 +206,11 @@ private slots:
         QCOMPARE(model.rowOf(guestSubject(102)), -1);
     }
 
-    void anUnreachableNodeIsUnknownAndNotBad()
+    void aSilentNodeIsAWarningUntilTheClusterDropsIt()
     {
         NodeModel model;
         feed(model, SampleCluster::silentNode2());
-        QCOMPARE(Tone(model.index(1, 1).data(ToneRole).toInt()), Tone::Unknown);
+        QCOMPARE(Tone(model.index(1, 1).data(ToneRole).toInt()), Tone::Warning);
     }
 
     void anUnreachableNodeShowsNoOldVotesOrUptime()

@@ -141,6 +141,29 @@ private slots:
         QVERIFY(count.rect.bottom() <= layout.foot.top());
     }
 
+    void twelveGuestsFitInTwoColumns()
+    {
+        const CardLayout layout = cardLayout(cardWithGuests(12), {332, 288});
+        QCOMPARE(layout.rows.size(), 12);
+        QCOMPARE(layout.rows.last().chip.id, 111);
+        QVERIFY(!layout.rows[0].rect.intersects(layout.rows[1].rect));
+        QVERIFY(layout.rows.last().rect.bottom() <= layout.foot.top());
+    }
+
+    void guestsThatAreDownDisplaceEverythingElse()
+    {
+        CardFacts card = cardWithGuests(30);
+        card.lines = {u"Last seen"_s, u"node1 reports"_s};
+        for (ChipFacts &chip : card.chips) {
+            chip.isDown = chip.id >= 125;
+            chip.tone = chip.isDown ? Tone::Bad : Tone::Ok;
+        }
+        const auto isDown = [](const CardRow &row) { return row.chip.isDown; };
+        QCOMPARE(std::ranges::count_if(cardLayout(card, {224, 288}).rows, isDown), 5);
+        const QList<CardRow> rows = cardLayout(card, {224, 160}).rows;
+        QCOMPARE(rows.last().chip.note, u"%1 down"_s.arg(5 - std::ranges::count_if(rows, isDown)));
+    }
+
     void theCountShowsHiddenProblems()
     {
         CardFacts card = cardWithGuests(100);

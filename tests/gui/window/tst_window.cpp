@@ -57,7 +57,7 @@ private slots:
         Desk desk(SampleCluster::healthy());
         desk.source.publish(SampleCluster::silentNode2());
         const CardFacts &facts = desk.node(2)->facts();
-        QCOMPARE(facts.tone, Tone::Unknown);
+        QCOMPARE(facts.tone, Tone::Warning); // as the banner, until the cluster drops the node
         QVERIFY(facts.stale);
         QVERIFY2(facts.lines.first().startsWith(QStringLiteral("Last seen")),
                  qPrintable(facts.lines.first()));
@@ -132,6 +132,21 @@ private slots:
         const QStringList readings = powerReadings(snapshot.machines[two], desk.source);
         QCOMPARE(readings.size(), 2);
         QCOMPARE(readings.filter(one.text()).size(), 1);
+    }
+
+    void aReadingFromBeforeAPowerOnIsNoConflict()
+    {
+        Core::ClusterSnapshot snapshot = SampleCluster::silentNode2();
+        const Core::NodeName one = SampleCluster::node(1);
+        Core::Machine &two = snapshot.machines[SampleCluster::node(2)];
+        two.order = Core::PowerRequest{false, SampleCluster::now().addSecs(-10), true};
+        // The source dates the evidence of node2 from its last contact, before the request.
+        two.bmc[Core::Workstation()] = SampleCluster::observedValue(
+            two.name, "bmc.power", Core::BmcState{Core::PowerState::Off});
+        two.bmc[one]
+            = SampleCluster::observedValue(one, "bmc.power", Core::BmcState{Core::PowerState::On});
+        Desk desk(snapshot);
+        QCOMPARE(desk.node(2)->facts().bmc, QStringLiteral("Powered on"));
     }
 
     void theInspectorQuotesTheLinesOfTheSelectedResource()

@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/subjectstates.h"
+
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/facts/powerproof.h"
+#include "core/model/health/lostguests.h"
+
+namespace Core
+{
+namespace
+{
+// An accepted problem stays marked while it colours a verdict. So that the survivor of a failure
+// stays green, a problem that another one explains is marked only if it is a present fault.
+bool deservesMark(const Problem &problem)
+{
+    if (problem.isAdvice() || problem.state == VerdictState::Unknown)
+        return false;
+    if (problem.acceptance && problem.verdict == VerdictKind::None)
+        return false;
+    return problem.explainedBy.isEmpty() || problem.verdict == VerdictKind::Service
+        || !problem.resource.isEmpty();
+}
+
+// Red means that the subject itself has failed, not that it would at the next failure.
+Tone markTone(const Problem &problem, const Subject &subject)
+{
+    const bool isOnlyAtRisk = isFailoverProblem(problem.kind)
+        || (subject.kind == SubjectKind::Guest && problem.verdict != VerdictKind::Service);
+    return isOnlyAtRisk ? Tone::Warning : toneOf(problem.state);
+}
+
+bool takesGuestsDown(const Problem &problem)
+{
+    return isNodeProblem(problem.kind) && problem.verdict == VerdictKind::Service;
+}
+} // namespace
+
+SubjectStates::SubjectStates(const ClusterView &view)
+    : m_view(view), m_outage(firstOf(view.health.problems, takesGuestsDown))
+{
+    for (const Problem &problem : view.health.problems) {
+        if (!deservesMark(problem))
+            continue;
+        for (const Subject &subject : subjectsOf(problem)) {
+            Mark &mark = m_marks[{int(subject.kind), subject.id}];
+            if (const Tone tone = markTone(problem, subject); worse(mark.tone, tone) != mark.tone)
+                mark = {tone, &problem};
+        }
+    }
+}
+
+// A problem of the whole cluster is marked on both nodes.
+QList<Subject> SubjectStates::subjectsOf(const Problem &problem) const
+{
+    if (problem.guest > 0 && guestOf(m_view, problem.guest))
+        return {guestSubject(problem.guest)};
+    if (const NodeName named(problem.subject); m_view.snapshot->machines.contains(named))
+        return {machineSubject(named)};
+    for (const ResourceName &name : {ResourceName(problem.subject), problem.resource}) {
+        if (resourceOf(m_view, name))
+            return {resourceSubject(name)};
+    }
+    for (const NodeName &name : {problem.node, NodeName(problem.subject.section(u'@', -1))}) {
+        if (m_view.snapshot->machines.contains(name))
+            return {machineSubject(name)};
+    }
+    const Link *link = firstWith(m_view.snapshot->links, &Link::kind, LinkKind::ClusterNetwork);
+    if (link && problemTopicOf(problem.id()).startsWith(u"corosync.link"))
+        return {linkSubject(*link)};
+    QList<Subject> nodes;
+    for (const NodeName &name : nodesOf(*m_view.snapshot))
+        nodes << machineSubject(name);
+    return nodes;
+}
+
+SubjectStates::Mark SubjectStates::markOf(const Subject &subject) const
+{
+    return m_marks.value({int(subject.kind), subject.id});
+}
+
+const Problem *SubjectStates::worstProblemOf(const Subject &subject) const
+{
+    return markOf(subject).problem;
+}
+
+Tone SubjectStates::toneOfMachine(const Machine &machine) const
+{
+    if (lossOf(machine))
+        return Tone::Bad;
+    return worse(toneOf(stateOf(machine, *m_view.snapshot)),
+                 markOf(machineSubject(machine.name)).tone);
+}
+
+Tone SubjectStates::toneOfGuest(const GuestView &guest) const
+{
+    const Tone tone = worse(guestTone(guest), markOf(guestSubject(guest.id)).tone);
+    return isDownWithNode(guest) ? worse(tone, toneOf(m_outage->state)) : tone;
+}
+
+Tone SubjectStates::toneOfResource(const ReplicationView &resource) const
+{
+    return worse(toneOf(resource.state), markOf(resourceSubject(resource.name)).tone);
+}
+
+const Problem *SubjectStates::lossOf(const Machine &node) const
+{
+    if (isMachineReachable(node) || commandedState(node, *m_view.snapshot) != CommandedState::None)
+        return nullptr;
+    return firstOf(m_view.health.problems, [&node](const Problem &problem) {
+        return problem.node == node.name && isNodeProblem(problem.kind)
+            && problem.kind != ProblemKind::NodeSilent;
+    });
+}
+
+bool SubjectStates::isDownWithNode(const GuestView &guest) const
+{
+    if (!m_outage || !guest.hosts.isEmpty())
+        return false;
+    return guest.highlyAvailable
+        ? shouldRun(guest)
+        : wasLastSeenOn(machineOf(*m_view.snapshot, m_outage->node), guest);
+}
+
+bool SubjectStates::hasGoneSilent(const Machine &node) const
+{
+    const ContactState contact = node.contact.state;
+    if (node.kind != MachineKind::Node || !node.quorum.value
+        || (contact != ContactState::Silent && contact != ContactState::Lost))
+        return false;
+    const Problem *silence
+        = firstWith(m_view.health.problems, &Problem::kind, ProblemKind::ClusterUnreachable);
+    return silence && !silence->acceptance
+        && commandedState(node, *m_view.snapshot) == CommandedState::None;
+}
+} // namespace Core
