@@ -437,6 +437,16 @@
     </message>
 </context>
 <context>
+    <name>Gui::AllClustersPage</name>
+    <message numerus="yes">
+        <source>%n of %1 need(s) attention</source>
+        <translation>
+            <numerusform>%n of %1 needs attention</numerusform>
+            <numerusform>%n of %1 need attention</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::CardFacts</name>
     <message numerus="yes">
         <source>Quorate, %1 of %n vote(s)</source>
@@ -481,6 +491,13 @@
         <translation>
             <numerusform>%n more</numerusform>
             <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n down</source>
+        <translation>
+            <numerusform>%n down</numerusform>
+            <numerusform>%n down</numerusform>
         </translation>
     </message>
 </context>
@@ -663,6 +680,23 @@
         <translation>
             <numerusform>%n line verified</numerusform>
             <numerusform>%n lines verified</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::LinkFacts</name>
+    <message numerus="yes">
+        <source>%1 of %n replica(s) at risk</source>
+        <translation>
+            <numerusform>%1 of %n replica at risk</numerusform>
+            <numerusform>%1 of %n replicas at risk</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s), %1 old</source>
+        <translation>
+            <numerusform>%n replica, %1 old</numerusform>
+            <numerusform>%n replicas, %1 old</numerusform>
         </translation>
     </message>
 </context>

@@ -12,10 +12,6 @@
         <translation>Vérifier que la carte IPMI n’indique plus que %1 est allumé</translation>
     </message>
     <message>
-        <source>Failover starts only after the cluster has fenced %1. If fencing fails, acknowledge the fencing once %1 is powered off</source>
-        <translation>La bascule ne commence qu’après le fencing de %1 par le cluster. Si le fencing échoue, acquittez-le une fois %1 éteint</translation>
-    </message>
-    <message>
         <source>A cluster stop has not finished. “Start the whole cluster” starts the guests listed in %1. Delete that file to keep their current state</source>
         <translation>Un arrêt du cluster est inachevé. «&#xa0;Démarrer tout le cluster&#xa0;» démarre les VM listées dans %1. Supprimez ce fichier pour conserver leur état actuel</translation>
     </message>
@@ -8396,28 +8392,8 @@
         <translation>L’état d’alimentation de %1 est inconnu. Ne continuez qu’après avoir vérifié qu’il est éteint ou débranché. S’il est encore en marche, les deux nœuds écriront sur les mêmes disques</translation>
     </message>
     <message>
-        <source>No node reports a pending fencing of %1, so there is nothing to acknowledge</source>
-        <translation>Aucun nœud ne signale de fencing de %1 en attente&#xa0;: il n’y a rien à acquitter</translation>
-    </message>
-    <message>
-        <source>%1 is waiting for quorum before fencing and cannot accept an acknowledgement yet</source>
-        <translation>%1 attend le quorum pour lancer le fencing et ne peut pas encore accepter d’acquittement</translation>
-    </message>
-    <message>
-        <source>%1 will treat %2 as fenced and recover that node&apos;s HA guests. If fencing succeeds in the meantime, no acknowledgement is sent</source>
-        <translation>%1 considérera le fencing de %2 comme effectué et relancera les VM en HA de ce nœud. Si le fencing réussit entre-temps, aucun acquittement n’est envoyé</translation>
-    </message>
-    <message>
-        <source>The fence daemon on %1 did not accept the acknowledgement within %2. Either it has already fenced %3, or the fence agent is hung</source>
-        <translation>Le démon fenced de %1 n’a pas accepté l’acquittement dans le délai de %2. Soit le fencing de %3 a déjà eu lieu, soit l’agent de fencing est bloqué</translation>
-    </message>
-    <message>
         <source>Confirm to the fence daemon on %1 that %2 is off</source>
         <translation>Confirmer au démon fenced de %1 que %2 est éteint</translation>
-    </message>
-    <message>
-        <source>Manually acknowledge the fencing of %1</source>
-        <translation>Acquitter manuellement le fencing de %1</translation>
     </message>
     <message>
         <source>%1 already has quorum</source>
@@ -8463,10 +8439,6 @@
     <message>
         <source>Cancellation of this step was requested</source>
         <translation>L’annulation de cette étape a été demandée</translation>
-    </message>
-    <message>
-        <source>The acknowledgement had no effect: %1 is still waiting for a node to be fenced</source>
-        <translation>L’acquittement est resté sans effet&#xa0;: %1 attend toujours le fencing d’un nœud</translation>
     </message>
     <message>
         <source>no node reports whether fencing of %1 is still pending</source>
@@ -8527,10 +8499,6 @@
     <message>
         <source>Migration of %1 cancelled. The guest is running on %2 only and is not locked</source>
         <translation>Migration de %1 annulée. La VM s’exécute uniquement sur %2 et n’est pas verrouillée</translation>
-    </message>
-    <message>
-        <source>%1 is trying to fence %2. Continue only if that attempt fails. A fence device set to “reboot” may power the node back on. %1 will keep waiting for fencing to succeed, so acknowledge the fencing manually once %2 is confirmed off</source>
-        <translation>%1 tente le fencing de %2. Ne continuez que si cette tentative échoue. Un équipement de fencing réglé sur «&#xa0;reboot&#xa0;» peut rallumer le nœud. %1 continuera d’attendre la réussite du fencing&#xa0;: acquittez-le manuellement une fois l’extinction de %2 confirmée</translation>
     </message>
     <message>
         <source>No console: guest %1 is not running on %2</source>
@@ -8856,14 +8824,6 @@
     <message>
         <source>%1 cannot fence %2: HA is blocked until %2 is confirmed off</source>
         <translation>Fencing de %2 par %1 impossible&#xa0;: la HA est bloquée tant que l’arrêt de %2 n’est pas confirmé</translation>
-    </message>
-    <message>
-        <source>The BMC reports that %2 is powered off. Acknowledge the fencing</source>
-        <translation>%2 est éteint selon sa carte IPMI. Acquittez le fencing</translation>
-    </message>
-    <message>
-        <source>Make sure that %2 is powered off, then acknowledge the fencing</source>
-        <translation>Assurez-vous que %2 est hors tension, puis acquittez le fencing</translation>
     </message>
     <message numerus="yes">
         <source>%2 unreachable, %1 is fencing it; %n guest(s) down (%3)</source>
@@ -9664,10 +9624,6 @@
     <message>
         <source>These guests will move to %2, some with an outage: %3. To migrate them live, put %1 into maintenance first</source>
         <translation>Ces VM seront déplacées vers %2, certaines avec une coupure&#xa0;: %3. Pour les migrer à chaud, mettez d’abord %1 en maintenance</translation>
-    </message>
-    <message>
-        <source>Pacemaker has no pending fencing of %1 to acknowledge</source>
-        <translation>Pacemaker n’a aucun fencing en attente pour %1&#xa0;: il n’y a rien à acquitter</translation>
     </message>
     <message>
         <source>Pacemaker is still waiting for %1 to be fenced</source>
@@ -12581,10 +12537,6 @@
         <translation>Migrer la VM %1 vers %2</translation>
     </message>
     <message>
-        <source>Unplugging the power cord is not tested, because failover would fail. The BMC also loses power, so fencing fails and no guest restarts until you acknowledge the fencing manually. A second power supply or a switched PDU solves this problem.</source>
-        <translation>Le débranchement du câble d’alimentation n’est pas testé, car la bascule échouerait. La carte IPMI s’éteint avec le nœud&#xa0;: le fencing échoue et aucune VM ne redémarre avant son acquittement manuel. Une seconde alimentation ou un PDU commandé résout ce problème.</translation>
-    </message>
-    <message>
         <source>Both failover tests passed</source>
         <translation>Deux tests de bascule réussis</translation>
     </message>
@@ -14548,7 +14500,7 @@
     </message>
     <message>
         <source>Check the guest’s file systems, and test fencing. Never confirm a fencing manually before the node is known to be off.</source>
-        <translation>Vérifiez les systèmes de fichiers de la VM et testez le fencing. N’acquittez jamais un fencing à la main sans avoir constaté que le nœud est éteint.</translation>
+        <translation>Vérifiez les systèmes de fichiers de la VM et testez le fencing. Ne confirmez jamais un fencing à la main sans avoir constaté que le nœud est éteint.</translation>
     </message>
     <message>
         <source>Fix the gaps that the Failover page lists, then run a drill.</source>
@@ -22424,6 +22376,138 @@
         <source>Read files, without a cluster:</source>
         <translation>Lire des fichiers, sans cluster&#xa0;:</translation>
     </message>
+    <message>
+        <source>HA will then try to start these on %1</source>
+        <translation>La HA tentera alors de démarrer sur %1</translation>
+    </message>
+    <message>
+        <source>Failover starts only after the cluster has fenced %1. If fencing fails, check the power of %1, then confirm that it is off</source>
+        <translation>La bascule ne commence qu’après le fencing de %1 par le cluster. Si le fencing échoue, vérifiez que %1 est éteint, puis confirmez son arrêt</translation>
+    </message>
+    <message>
+        <source>The confirmation had no effect: %1 is still waiting for a node to be fenced</source>
+        <translation>La confirmation est restée sans effet&#xa0;: %1 attend toujours le fencing d’un nœud</translation>
+    </message>
+    <message>
+        <source>The BMC reports that %2 is powered off. Confirm that it is off</source>
+        <translation>%2 est éteint selon sa carte IPMI. Confirmez son arrêt</translation>
+    </message>
+    <message>
+        <source>Make sure that %2 is powered off, then confirm that it is off</source>
+        <translation>Assurez-vous que %2 est hors tension, puis confirmez son arrêt</translation>
+    </message>
+    <message>
+        <source>Reconnect any unreachable machine, and correct any error in the evidence</source>
+        <translation>Reconnectez toute machine injoignable, et corrigez les erreurs qui figurent dans les preuves</translation>
+    </message>
+    <message>
+        <source>Correct the reported error on the node. The check then repeats automatically</source>
+        <translation>Corrigez l’erreur signalée sur le nœud. La vérification reprend ensuite automatiquement</translation>
+    </message>
+    <message>
+        <source>Run “crm_mon -1rf” to find the failed operation, fix its cause, then clean up the resource</source>
+        <translation>Lancez «&#xa0;crm_mon -1rf&#xa0;» pour trouver l’opération en échec, corrigez sa cause, puis nettoyez la ressource</translation>
+    </message>
+    <message>
+        <source>On the Configuration page, choose a valid version and activate it on both nodes</source>
+        <translation>Sur la page Configuration, choisissez une version valide et activez-la sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Remove this single point of failure, or accept the risk</source>
+        <translation>Supprimez ce point unique de défaillance, ou acceptez le risque</translation>
+    </message>
+    <message>
+        <source>Remove the obstacle named above, or accept this problem if the design requires it</source>
+        <translation>Levez l’obstacle indiqué ci-dessus, ou acceptez ce problème s’il découle de l’architecture</translation>
+    </message>
+    <message>
+        <source>Check that its storage has free space and accepts writes, then resume the guest</source>
+        <translation>Vérifiez que son stockage a de l’espace libre et accepte les écritures, puis relancez l’exécution de la VM</translation>
+    </message>
+    <message>
+        <source>Run “zpool status” on the node, reconnect the missing disks, then run “zpool clear”</source>
+        <translation>Lancez «&#xa0;zpool status&#xa0;» sur le nœud, reconnectez les disques manquants, puis lancez «&#xa0;zpool clear&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Restore the replication link, or fence the other node. Run “drbdadm resume-io” only once that node is off</source>
+        <translation>Rétablissez le lien de réplication, ou lancez le fencing de l’autre nœud. Ne lancez «&#xa0;drbdadm resume-io&#xa0;» qu’une fois ce nœud éteint</translation>
+    </message>
+    <message>
+        <source>Fix the reported error, then start the guest again</source>
+        <translation>Corrigez l’erreur signalée, puis redémarrez la VM</translation>
+    </message>
+    <message>
+        <source>Keep both nodes running until the resync ends. If it stalls, check the replication link</source>
+        <translation>Laissez les deux nœuds en marche jusqu’à la fin de la resynchronisation. Si elle se bloque, vérifiez le lien de réplication</translation>
+    </message>
+    <message>
+        <source>Disconnect the resource, then connect it. DRBD then resyncs the blocks that differ</source>
+        <translation>Déconnectez la ressource, puis reconnectez-la. DRBD resynchronise alors les blocs qui diffèrent</translation>
+    </message>
+    <message>
+        <source>Find the job with “pvesr list”, then run “pvesr enable JOB”</source>
+        <translation>Trouvez la tâche avec «&#xa0;pvesr list&#xa0;», puis lancez «&#xa0;pvesr enable TÂCHE&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Wait for the first run of the job, or replicate now</source>
+        <translation>Attendez la première exécution de la tâche, ou répliquez maintenant</translation>
+    </message>
+    <message>
+        <source>Run “corosync-cfgtool -R” on one node</source>
+        <translation>Lancez «&#xa0;corosync-cfgtool -R&#xa0;» sur un nœud</translation>
+    </message>
+    <message>
+        <source>Set “protocol C” in the DRBD configuration of both nodes, then run “drbdadm adjust all”</source>
+        <translation>Indiquez «&#xa0;protocol C&#xa0;» dans la configuration DRBD des deux nœuds, puis lancez «&#xa0;drbdadm adjust all&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Set “after-sb-2pri disconnect” in the DRBD configuration of both nodes, then run “drbdadm adjust all”</source>
+        <translation>Indiquez «&#xa0;after-sb-2pri disconnect&#xa0;» dans la configuration DRBD des deux nœuds, puis lancez «&#xa0;drbdadm adjust all&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Last known state (%1): no fault</source>
+        <translation>Dernier état connu (%1)&#xa0;: aucun défaut</translation>
+    </message>
+    <message>
+        <source>Last known state (%1): problems on %2</source>
+        <translation>Dernier état connu (%1)&#xa0;: problèmes sur %2</translation>
+    </message>
+    <message>
+        <source>No contact for %1</source>
+        <translation>Aucun contact depuis %1</translation>
+    </message>
+    <message>
+        <source>Unplugging the power cord is not tested, because failover would fail. The BMC also loses power, so fencing fails and no guest restarts until you confirm that the node is off. A second power supply or a switched PDU solves this problem.</source>
+        <translation>Le débranchement du câble d’alimentation n’est pas testé, car la bascule échouerait. La carte IPMI s’éteint avec le nœud&#xa0;: le fencing échoue et aucune VM ne redémarre tant que vous n’avez pas confirmé l’arrêt du nœud. Une seconde alimentation ou un PDU commandé résout ce problème.</translation>
+    </message>
+    <message>
+        <source>Pacemaker has no pending fencing of %1 to confirm</source>
+        <translation>Pacemaker n’a aucun fencing en attente pour %1&#xa0;: il n’y a rien à confirmer</translation>
+    </message>
+    <message>
+        <source>Confirm that %1 is off</source>
+        <translation>Confirmer l’arrêt de %1</translation>
+    </message>
+    <message>
+        <source>No node reports a pending fencing of %1, so there is nothing to confirm</source>
+        <translation>Aucun nœud ne signale de fencing de %1 en attente&#xa0;: il n’y a rien à confirmer</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for quorum before fencing and cannot accept a confirmation yet</source>
+        <translation>%1 attend le quorum pour lancer le fencing et ne peut pas encore accepter de confirmation</translation>
+    </message>
+    <message>
+        <source>%1 will treat %2 as fenced and recover that node&apos;s HA guests. If fencing succeeds in the meantime, no confirmation is sent</source>
+        <translation>%1 considérera le fencing de %2 comme effectué et relancera les VM en HA de ce nœud. Si le fencing réussit entre-temps, aucune confirmation n’est envoyée</translation>
+    </message>
+    <message>
+        <source>The fence daemon on %1 did not accept the confirmation within %2. Either it has already fenced %3, or the fence agent is hung</source>
+        <translation>Le démon fenced de %1 n’a pas accepté la confirmation dans le délai de %2. Soit le fencing de %3 a déjà eu lieu, soit l’agent de fencing est bloqué</translation>
+    </message>
+    <message>
+        <source>%1 is trying to fence %2. Continue only if that attempt fails. A fence device set to “reboot” may power the node back on. %1 will keep waiting for fencing to succeed, so check that %2 stays off, then confirm that it is off</source>
+        <translation>%1 tente le fencing de %2. Ne continuez que si cette tentative échoue. Un équipement de fencing réglé sur «&#xa0;reboot&#xa0;» peut rallumer le nœud. %1 continuera d’attendre la réussite du fencing&#xa0;: vérifiez que %2 reste éteint, puis confirmez son arrêt</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -23079,6 +23163,74 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
 </context>
 <context>
+    <name>Gui::AllClustersPage</name>
+    <message>
+        <source>All clusters</source>
+        <translation>Tous les clusters</translation>
+    </message>
+    <message>
+        <source>Add an existing cluster…</source>
+        <translation>Ajouter un cluster existant…</translation>
+    </message>
+    <message>
+        <source>Set up two new servers…</source>
+        <translation>Installer deux nouveaux serveurs…</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Service</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>Données</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Bascule</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Modifier…</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Retirer…</translation>
+    </message>
+    <message>
+        <source>Not connected</source>
+        <translation>Non connecté</translation>
+    </message>
+    <message>
+        <source>Open cluster %1</source>
+        <translation>Ouvrir le cluster %1</translation>
+    </message>
+    <message>
+        <source>Login required
+Click to log in</source>
+        <translation>Connexion requise
+Cliquez pour vous connecter</translation>
+    </message>
+    <message>
+        <source>Login required</source>
+        <translation>Connexion requise</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Vérification…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 need(s) attention</source>
+        <translation>
+            <numerusform>%n sur %1 à surveiller</numerusform>
+            <numerusform>%n sur %1 à surveiller</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::Application</name>
     <message>
         <source>Binôme quit unexpectedly during the last session. A crash report was saved to %1. The report contains no passwords and has not been sent.</source>
@@ -23330,6 +23482,46 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>In standby</source>
         <translation>En standby</translation>
     </message>
+    <message>
+        <source>failover at risk</source>
+        <translation>bascule menacée</translation>
+    </message>
+    <message>
+        <source>data at risk</source>
+        <translation>données menacées</translation>
+    </message>
+    <message>
+        <source>to check</source>
+        <translation>à vérifier</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>à l’arrêt</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>Perdu</translation>
+    </message>
+    <message>
+        <source>SBD running</source>
+        <translation>SBD actif</translation>
+    </message>
+    <message>
+        <source>Watchdog armed</source>
+        <translation>Watchdog armé</translation>
+    </message>
+    <message>
+        <source>Watchdog idle</source>
+        <translation>Watchdog au repos</translation>
+    </message>
+    <message>
+        <source>%1 used</source>
+        <translation>%1 utilisés</translation>
+    </message>
+    <message>
+        <source>Pool %1</source>
+        <translation>Pool %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardLayout</name>
@@ -23363,6 +23555,13 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>
             <numerusform>%n autre</numerusform>
             <numerusform>%n autres</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n down</source>
+        <translation>
+            <numerusform>%n à l’arrêt</numerusform>
+            <numerusform>%n à l’arrêt</numerusform>
         </translation>
     </message>
 </context>
@@ -25100,10 +25299,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>La page «&#xa0;Problèmes&#xa0;» indique quel nœud est en attente de fencing.</translation>
     </message>
     <message>
-        <source>On the “Overview” page, select node1 and click “Acknowledge…”.</source>
-        <translation>Sur la page «&#xa0;Vue d’ensemble&#xa0;», sélectionnez node1 et cliquez sur «&#xa0;Acquitter…&#xa0;».</translation>
-    </message>
-    <message>
         <source>rgmanager starts the guests. The “Guests” page shows where they run.</source>
         <translation>rgmanager démarre les VM. La page «&#xa0;VM&#xa0;» indique où elles s’exécutent.</translation>
     </message>
@@ -25302,6 +25497,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Guest 100 must be running on node1. Migrate it first.</source>
         <translation>La VM 100 doit être en marche sur node1. Migrez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>On the “Overview” page, select node1 and click “Confirm it is off…”.</source>
+        <translation>Sur la page «&#xa0;Vue d’ensemble&#xa0;», sélectionnez node1 et cliquez sur «&#xa0;Confirmer l’arrêt…&#xa0;».</translation>
     </message>
 </context>
 <context>
@@ -26739,6 +26938,10 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <source>%1 old</source>
         <translation>il y a %1</translation>
     </message>
+    <message>
+        <source>Problem</source>
+        <translation>Problème</translation>
+    </message>
 </context>
 <context>
     <name>Gui::InspectorCard</name>
@@ -27053,6 +27256,44 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>From %1</source>
         <translation>Depuis %1</translation>
+    </message>
+    <message>
+        <source>Cluster link %1 up</source>
+        <translation>Lien cluster %1 actif</translation>
+    </message>
+    <message>
+        <source>Cluster link %1 down</source>
+        <translation>Lien cluster %1 coupé</translation>
+    </message>
+    <message>
+        <source>Link %1 flapping</source>
+        <translation>Lien %1 instable</translation>
+    </message>
+    <message>
+        <source>Link %1 unknown</source>
+        <translation>Lien %1 inconnu</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n replica(s) at risk</source>
+        <translation>
+            <numerusform>Réplica menacé&#xa0;: %1 sur %n</numerusform>
+            <numerusform>Réplicas menacés&#xa0;: %1 sur %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replicas unknown</source>
+        <translation>Réplicas inconnus</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s), %1 old</source>
+        <translation>
+            <numerusform>%n réplica, âge %1</numerusform>
+            <numerusform>%n réplicas, âge %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Age of the oldest replica: %1</source>
+        <translation>Âge du réplica le plus ancien&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -27492,10 +27733,6 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <translation>Fencer…</translation>
     </message>
     <message>
-        <source>Acknowledge…</source>
-        <translation>Acquitter…</translation>
-    </message>
-    <message>
         <source>Power on…</source>
         <translation>Allumer…</translation>
     </message>
@@ -27530,6 +27767,10 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>Take over…</source>
         <translation>Reprendre…</translation>
+    </message>
+    <message>
+        <source>Confirm it is off…</source>
+        <translation>Confirmer l’arrêt…</translation>
     </message>
 </context>
 <context>
@@ -27913,10 +28154,6 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <translation>Console pour clusters de haute disponibilité à deux nœuds.</translation>
     </message>
     <message>
-        <source>Name or file of a cluster to open.</source>
-        <translation>Nom ou fichier d’un cluster à ouvrir.</translation>
-    </message>
-    <message>
         <source>Play a recording without connecting to a cluster.</source>
         <translation>Lire un enregistrement sans se connecter à un cluster.</translation>
     </message>
@@ -27931,6 +28168,10 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>Open the Proxmox VE 3 training cluster. With the argument &quot;office&quot;, open the Proxmox VE 9 one. With &quot;proxmox&quot; or &quot;pacemaker&quot;, play a recording of such a cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
         <translation>Ouvrir le cluster d’entraînement Proxmox VE 3. Avec l’argument «&#xa0;office&#xa0;», ouvrir celui sous Proxmox VE 9. Avec «&#xa0;proxmox&#xa0;» ou «&#xa0;pacemaker&#xa0;», rejouer l’enregistrement d’un tel cluster. Avec «&#xa0;setup&#xa0;», ouvrir un cluster d’entraînement à installer.</translation>
+    </message>
+    <message>
+        <source>Names or files of the clusters to open.</source>
+        <translation>Noms ou fichiers des clusters à ouvrir.</translation>
     </message>
 </context>
 <context>
@@ -28569,44 +28810,12 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <translation>Réinitialiser %1…</translation>
     </message>
     <message>
-        <source>Edit</source>
-        <translation>Modifier</translation>
-    </message>
-    <message>
-        <source>Show setup</source>
-        <translation>Voir l’installation</translation>
-    </message>
-    <message>
-        <source>Show fencing</source>
-        <translation>Voir le fencing</translation>
-    </message>
-    <message>
-        <source>Show failover</source>
-        <translation>Voir la bascule</translation>
-    </message>
-    <message>
-        <source>Show replication</source>
-        <translation>Voir la réplication</translation>
-    </message>
-    <message>
-        <source>Show guest</source>
-        <translation>Voir la VM</translation>
-    </message>
-    <message>
-        <source>Show machine</source>
-        <translation>Voir la machine</translation>
-    </message>
-    <message>
         <source>Restart services…</source>
         <translation>Redémarrer les services…</translation>
     </message>
     <message>
         <source>Run a drill…</source>
         <translation>Lancer un test…</translation>
-    </message>
-    <message>
-        <source>Set up alerts</source>
-        <translation>Configurer les alertes</translation>
     </message>
     <message>
         <source>New</source>
@@ -28667,6 +28876,18 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Fix…</source>
         <translation>Corriger…</translation>
+    </message>
+    <message>
+        <source>Set up alerts…</source>
+        <translation>Configurer les alertes…</translation>
+    </message>
+    <message>
+        <source>Make this change on the Configuration page, then activate it</source>
+        <translation>Faites cette modification sur la page Configuration, puis activez-la</translation>
+    </message>
+    <message>
+        <source>Correct line %1 on the Configuration page, then activate the file</source>
+        <translation>Corrigez la ligne %1 sur la page Configuration, puis activez le fichier</translation>
     </message>
 </context>
 <context>
@@ -29524,16 +29745,16 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
         <translation>Désactiver les animations</translation>
     </message>
     <message>
-        <source>Open the last cluster at startup</source>
-        <translation>Ouvrir le dernier cluster au démarrage</translation>
-    </message>
-    <message>
         <source>This desktop has no system tray.</source>
         <translation>Cet environnement de bureau n’a pas de zone de notification.</translation>
     </message>
     <message>
         <source>&amp;Notifications</source>
         <translation>&amp;Notifications</translation>
+    </message>
+    <message>
+        <source>Reopen the last clusters at startup</source>
+        <translation>Rouvrir les derniers clusters au démarrage</translation>
     </message>
 </context>
 <context>
@@ -30877,10 +31098,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <translation>Réinitialiser après un échec</translation>
     </message>
     <message>
-        <source>Acknowledge fencing</source>
-        <translation>Acquitter le fencing</translation>
-    </message>
-    <message>
         <source>Force quorum</source>
         <translation>Forcer le quorum</translation>
     </message>
@@ -31079,6 +31296,14 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Set the rate</source>
         <translation>Régler le débit</translation>
+    </message>
+    <message>
+        <source>Confirm the node is off</source>
+        <translation>Confirmer l’arrêt du nœud</translation>
+    </message>
+    <message>
+        <source>Confirm it is off</source>
+        <translation>Confirmer l’arrêt</translation>
     </message>
 </context>
 <context>

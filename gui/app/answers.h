@@ -9,21 +9,24 @@
 namespace Gui
 {
 using SecretListener = std::function<void(const Core::SecretQuestion &, const QString &secret)>;
+using PromptPresenter = std::function<void(QDialog *prompt)>; // opens it, now or later
 
 // Shows dialogs in which the user answers the prompts of a Session or ClusterFinder.
 template <typename Requester>
-void connectLoginPrompts(Requester &asker, QWidget &window, const SecretListener &onSecret = {})
+void connectLoginPrompts(Requester &asker, QWidget &window, const SecretListener &onSecret = {},
+                         const PromptPresenter &present = &QDialog::open)
 {
-    QObject::connect(
-        &asker, &Requester::hostKeyAsked, &window, [&](const Core::HostKeyQuestion &question) {
-            auto *prompt = new HostKeyPrompt(question, &window);
-            prompt->setAttribute(Qt::WA_DeleteOnClose);
-            QObject::connect(prompt, &HostKeyPrompt::answered, &asker, &Requester::answerHostKey);
-            prompt->open();
-        });
+    QObject::connect(&asker, &Requester::hostKeyAsked, &window,
+                     [&, present](const Core::HostKeyQuestion &question) {
+                         auto *prompt = new HostKeyPrompt(question, &window);
+                         prompt->setAttribute(Qt::WA_DeleteOnClose);
+                         QObject::connect(prompt, &HostKeyPrompt::answered, &asker,
+                                          &Requester::answerHostKey);
+                         present(prompt);
+                     });
     QObject::connect(
         &asker, &Requester::secretAsked, &window,
-        [&, onSecret](const Core::SecretQuestion &question) {
+        [&, onSecret, present](const Core::SecretQuestion &question) {
             auto *prompt = new SecretPrompt(question, &window);
             prompt->setAttribute(Qt::WA_DeleteOnClose);
             QObject::connect(prompt, &SecretPrompt::answered, &asker, &Requester::answerSecret);
@@ -32,7 +35,7 @@ void connectLoginPrompts(Requester &asker, QWidget &window, const SecretListener
                                  if (onSecret && secret)
                                      onSecret(question, *secret);
                              });
-            prompt->open();
+            present(prompt);
         });
 }
 } // namespace Gui

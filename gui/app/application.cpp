@@ -15,6 +15,7 @@
 #include "gui/training/trainingfaults.h"
 #include "gui/training/trial.h"
 #include "gui/window/actionmenus.h"
+#include "gui/window/allclusterspage.h"
 #include "gui/window/welcomepage.h"
 
 #include <QApplication>
@@ -53,7 +54,7 @@ Application::Application(Options options, QObject *parent)
     followSettings();
     m_appearance.applyTheme();
     connect(qApp, &QApplication::aboutToQuit, this, [this] {
-        m_sessions.saveWindowState();
+        saveSession();
         m_training.stop();
     });
 }
@@ -75,6 +76,13 @@ void Application::connectWindow()
     connect(&m_tray, &TrayIcon::showWindowRequested, this, &Application::raiseMainWindow);
     connect(&m_tray, &TrayIcon::quitRequested, &m_window, &QWidget::close);
     connect(&m_sessions, &OpenSessions::recordingFailed, this, &Application::endTour);
+    // Queued, because the page also appears for a moment while a cluster is being opened.
+    const auto connectToAll = [this] {
+        if (m_window.allClusters().isVisible() && !m_options.needsOwnWindow())
+            m_known.connectToAll();
+    };
+    connect(&m_window.allClusters(), &AllClustersPage::shown, this, connectToAll,
+            Qt::QueuedConnection);
 }
 
 void Application::connectNotifications()
@@ -127,11 +135,23 @@ void Application::start()
     openStartupCluster();
 }
 
-void Application::handleSecondLaunch(const QString &profile)
+void Application::saveSession() const
+{
+    m_sessions.saveWindowState();
+    m_sessions.saveOpenClusters();
+}
+
+void Application::handleSecondLaunch(const QString &profiles)
 {
     raiseMainWindow();
-    if (!profile.isEmpty())
-        m_known.open(profile);
+    openProfiles(profiles.split(Options::profileSeparator, Qt::SkipEmptyParts));
+}
+
+// The first one is shown.
+void Application::openProfiles(const QStringList &profiles)
+{
+    for (auto profile = profiles.crbegin(); profile != profiles.crend(); ++profile)
+        m_known.open(*profile);
 }
 
 void Application::openStartupCluster()
@@ -148,11 +168,14 @@ void Application::openStartupCluster()
     } else if (m_options.demo) {
         startTraining(Training::startForDemo(m_options.profile));
     } else if (!m_options.profile.isEmpty()) {
-        m_known.open(m_options.profile);
+        openProfiles(QStringList{m_options.profile} + m_options.otherProfiles);
     } else if (m_settings.value<SettingKey::OpenLastCluster>() && m_options.tour.isEmpty()) {
         const QString last = Core::profilePath(m_settings.value<SettingKey::LastCluster>());
         if (QFileInfo::exists(last))
             m_known.open(last);
+        m_known.reopenPreviousClusters();
+        if (m_window.currentCluster().isEmpty())
+            m_window.setCurrentCluster(m_window.clusters().names().value(0));
     }
 }
 

@@ -22,8 +22,10 @@ class Application : public QObject
 public:
     explicit Application(Options options, QObject *parent = nullptr);
     void start();
-    // Handles a second launch: raises the window and opens the profile (name or file), if any.
-    void handleSecondLaunch(const QString &profile);
+    void saveSession() const; // the open clusters and the window, for the next start
+    // Handles a second launch: raises the window and opens the profiles, if any. They are names or
+    // files, separated by Options::profileSeparator.
+    void handleSecondLaunch(const QString &profiles);
 
 private:
     void connectWindow();
@@ -33,6 +35,7 @@ private:
     void openTraining(const QString &profile, Training::Start start);
     void followSettings();
     void openStartupCluster();
+    void openProfiles(const QStringList &profiles);
     void raiseMainWindow();
     void showStartupProblems(); // settings errors and crash reports
     void startTour();

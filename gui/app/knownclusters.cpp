@@ -8,6 +8,7 @@
 #include "gui/base/openbox.h"
 #include "gui/settings/clusterdialog.h"
 #include "gui/setup/setuppage.h"
+#include "gui/window/allclusterspage.h"
 #include "gui/window/configurations.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/welcomepage.h"
@@ -39,6 +40,13 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
     connect(&welcome, &WelcomePage::clusterRequested, this, &KnownClusters::open);
     connect(&welcome, &WelcomePage::changeRequested, this, &KnownClusters::change);
     connect(&welcome, &WelcomePage::forgetRequested, this, &KnownClusters::confirmForgetCluster);
+    const AllClustersPage &all = window.allClusters();
+    connect(&all, &AllClustersPage::setupRequested, &welcome, &WelcomePage::setupRequested);
+    connect(&all, &AllClustersPage::changeRequested, this, &KnownClusters::change);
+    connect(&all, &AllClustersPage::forgetRequested, this, &KnownClusters::confirmForgetCluster);
+    connect(&window, &MainWindow::openClusterRequested, this, &KnownClusters::open);
+    connect(&window, &MainWindow::currentClusterChanged, this,
+            [this](const QString &name) { m_opened << name; });
     connect(&window.page().setup(), &SetupPage::saveRequested, this,
             withFile(&KnownClusters::saveSetup));
     connectLoginPrompts(m_finder, window);
@@ -52,7 +60,40 @@ KnownClusters::~KnownClusters()
 
 void KnownClusters::showClusterList()
 {
-    m_window.welcome().setClusters(Core::profileFiles());
+    const QStringList files = Core::profileFiles();
+    QMap<QString, QString> filesByName;
+    for (const QString &file : files) {
+        const auto loaded = Core::loadProfile(file);
+        filesByName.insert(loaded ? loaded->profile.name : QFileInfo(file).completeBaseName(),
+                           file);
+    }
+    m_window.welcome().setClusters(files);
+    m_window.allClusters().setSavedClusters(filesByName);
+}
+
+// A profile with an error stays closed. The error is shown when the user opens it.
+void KnownClusters::openInBackground(const QString &name)
+{
+    m_opened << name;
+    const auto loaded = Core::loadProfile(m_window.allClusters().savedClusters().value(name));
+    if (loaded && !loaded->trouble)
+        m_sessions.openInBackground(loaded->profile, loaded->path);
+}
+
+void KnownClusters::reopenPreviousClusters()
+{
+    for (const QString &name : m_window.allClusters().savedClusters().keys()) {
+        if (m_sessions.wasOpen(name))
+            openInBackground(name);
+    }
+}
+
+void KnownClusters::connectToAll()
+{
+    for (const QString &name : m_window.allClusters().savedClusters().keys()) {
+        if (!m_opened.contains(name))
+            openInBackground(name);
+    }
 }
 
 QString KnownClusters::open(const QString &nameOrFile)

@@ -5,12 +5,14 @@
 #include "core/session/clusterfinder.h"
 #include "gui/app/opensessions.h"
 
+#include <QSet>
+
 namespace Gui
 {
 class ClusterDialog;
 
 // Manages the cluster profiles on this computer: discovers, edits and removes them, and opens them
-// from the welcome page. Main thread.
+// on request. Main thread.
 class KnownClusters : public QObject
 {
     Q_OBJECT
@@ -22,8 +24,13 @@ public:
 
     // Opens a profile by name or file. Returns the cluster's name; empty if it cannot be read.
     QString open(const QString &nameOrFile);
+    void reopenPreviousClusters(); // those that were open at the last exit, in the background
+    // Connects to every saved cluster in the background, but not again after the user has closed
+    // it.
+    void connectToAll();
 
 private:
+    void openInBackground(const QString &name);
     ClusterDialog *openAddDialog();
     void showClusterList();
     void add();
@@ -42,5 +49,6 @@ private:
     const ProgramLock &m_lock;
     const Notices &m_notices;
     Core::ClusterFinder m_finder;
+    QSet<QString> m_opened; // since the start
 };
 } // namespace Gui

@@ -41,11 +41,15 @@ bool printHelpOrVersion(int argc, char **argv)
     return options.done && options.exitCode == 0;
 }
 
-// Makes a file path absolute, because the running instance has another working directory.
-QString absoluteProfileName(const QString &profile)
+// Makes file paths absolute, because the running instance has another working directory.
+QString requestedProfiles(const Gui::Options &options)
 {
-    const QFileInfo file(profile);
-    return file.exists() ? file.absoluteFilePath() : profile;
+    QStringList profiles = QStringList{options.profile} + options.otherProfiles;
+    for (QString &profile : profiles) {
+        if (const QFileInfo file(profile); file.exists())
+            profile = file.absoluteFilePath();
+    }
+    return profiles.join(Gui::Options::profileSeparator);
 }
 
 void exitAfterHandOver()
@@ -91,6 +95,6 @@ int main(int argc, char **argv)
     if (options.needsOwnWindow())
         start();
     else
-        instance.sendRequest(absoluteProfileName(options.profile));
+        instance.sendRequest(requestedProfiles(options));
     return QApplication::exec();
 }

@@ -14,6 +14,7 @@
 #include "gui/problems/problemspage.h"
 #include "gui/setup/setuppage.h"
 #include "gui/topology/topologypanel.h"
+#include "gui/window/allclusterspage.h"
 #include "gui/window/mainwindow.h"
 
 namespace Gui
@@ -52,6 +53,7 @@ OpenSessions::OpenSessions(const Options &options, Core::Settings &settings, Mai
         const auto it = m_open.find(name);
         m_window.journal().setJournal(it == m_open.end() ? nullptr
                                                          : &it->second.session->journal());
+        showWaitingPrompts(name);
     });
 }
 
@@ -67,6 +69,15 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
 {
     if (m_open.contains(profile.name))
         return m_window.setCurrentCluster(profile.name);
+    openInBackground(profile, file);
+    m_window.setCurrentCluster(profile.name);
+    restoreWindow(profile.name);
+}
+
+void OpenSessions::openInBackground(const Core::ClusterProfile &profile, const QString &file)
+{
+    if (m_open.contains(profile.name))
+        return;
     OpenSession &open = m_open[profile.name];
     open.file = file;
     open.session = std::make_unique<Core::Session>(profile, m_secrets);
@@ -89,19 +100,42 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     open.source->setHistory(open.session->history());
     open.source->setConfReader(open.session->confReader());
     open.source->setMachineTools(&open.session->machineTools());
-    connectLoginPrompts(
-        *open.session, m_window,
-        [this, name = profile.name](const Core::SecretQuestion &question, const QString &secret) {
-            if (question.kind == Core::SecretKind::BmcPassword)
-                m_window.page().setup().rememberBmcPassword(name, question.machine, secret);
-        });
+    connectPrompts(open, profile.name);
     enforceLock();
-    m_window.addCluster(profile.name, *open.source, &open.session->actions());
+    m_window.addBackgroundCluster(profile.name, *open.source, &open.session->actions());
     addSetup(open);
-    restoreWindow(profile.name);
     open.session->actions().concludeUnfinished();
     open.session->testFencePathsWhenSettled(); // the Failover verdict requires these tests
     open.session->open();
+}
+
+// A running action may need the answer, so its prompts never wait.
+void OpenSessions::connectPrompts(OpenSession &open, const QString &name)
+{
+    const auto remember
+        = [this, name](const Core::SecretQuestion &question, const QString &secret) {
+              if (question.kind == Core::SecretKind::BmcPassword)
+                  m_window.page().setup().rememberBmcPassword(name, question.machine, secret);
+          };
+    connectLoginPrompts(*open.session, m_window, remember, [this, &open, name](QDialog *prompt) {
+        if (name == m_window.currentCluster() || m_window.actionCenter().hasRunningAction(name))
+            return prompt->open();
+        open.waitingPrompts << prompt;
+        connect(open.session.get(), &QObject::destroyed, prompt, &QObject::deleteLater);
+        m_window.allClusters().setAwaitsLogin(name, true);
+    });
+}
+
+void OpenSessions::showWaitingPrompts(const QString &name)
+{
+    const auto open = m_open.find(name);
+    if (open == m_open.end())
+        return;
+    m_window.allClusters().setAwaitsLogin(name, false);
+    for (const QPointer<QDialog> &prompt : std::exchange(open->second.waitingPrompts, {})) {
+        if (prompt)
+            prompt->open();
+    }
 }
 
 void OpenSessions::addSetup(OpenSession &open)
@@ -144,6 +178,7 @@ void OpenSessions::close(const QString &name)
     if (replay != m_recordings.end() && m_open.contains(replay->second->cluster()))
         m_window.setCurrentCluster(replay->second->cluster());
     m_window.removeCluster(closed);
+    m_window.allClusters().setAwaitsLogin(closed, false);
     m_open.erase(closed);
     m_recordings.erase(closed);
 }
@@ -177,6 +212,22 @@ void OpenSessions::saveWindowState() const
     m_settings.set<SettingKey::WindowState>(serializeWindowState(state), cluster);
     if (m_open.contains(cluster) && !m_options.demo)
         m_settings.set<SettingKey::LastCluster>(cluster);
+}
+
+void OpenSessions::saveOpenClusters() const
+{
+    if (m_options.needsOwnWindow())
+        return;
+    for (const QString &name : m_window.allClusters().savedClusters().keys()) {
+        WindowState state = parseWindowState(m_settings.value<SettingKey::WindowState>(name));
+        if (std::exchange(state.wasOpen, m_open.contains(name)) != m_open.contains(name))
+            m_settings.set<SettingKey::WindowState>(serializeWindowState(state), name);
+    }
+}
+
+bool OpenSessions::wasOpen(const QString &name) const
+{
+    return parseWindowState(m_settings.value<SettingKey::WindowState>(name)).wasOpen;
 }
 
 void OpenSessions::restoreWindow(const QString &cluster)

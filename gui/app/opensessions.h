@@ -10,6 +10,9 @@
 #include "gui/app/programlock.h"
 #include "gui/base/storesource.h"
 
+#include <QDialog>
+#include <QPointer>
+
 #include <map>
 #include <memory>
 
@@ -28,6 +31,8 @@ public:
     ~OpenSessions() override;
 
     void open(const Core::ClusterProfile &profile, const QString &file);
+    // Connects without showing the cluster. Its login prompts wait until it is shown.
+    void openInBackground(const Core::ClusterProfile &profile, const QString &file);
     void openRecording(const QString &file);
     void close(const QString &name);
     QString fileOf(const QString &name) const; // the profile file, or empty without a session
@@ -35,6 +40,8 @@ public:
     bool settled() const;
     void seekRecordingsToEnd();
     void saveWindowState() const; // saves the window state for the current cluster
+    void saveOpenClusters() const; // for wasOpen() at the next start
+    bool wasOpen(const QString &name) const;
 
 signals:
     void recordingFailed(); // a recording failed to open; the error was shown
@@ -47,7 +54,10 @@ private:
         std::unique_ptr<Core::SetupChecks> setup;
         // The role to restore when the program is unlocked.
         std::optional<Core::UserRole> unlockedRole;
+        QList<QPointer<QDialog>> waitingPrompts;
     };
+    void connectPrompts(OpenSession &open, const QString &name);
+    void showWaitingPrompts(const QString &name);
     void addSetup(OpenSession &open);
     void restoreWindow(const QString &cluster);
     void openReplay(const QStringList &files, const QDateTime &moment);

@@ -82,8 +82,8 @@ Options parseStartupOptions(const QStringList &arguments)
     parser.setApplicationDescription(Text::tr("Console for two-node high-availability clusters."));
     parser.addOptions({demo, replay, tour, pages, language, theme, help, version});
     parser.addPositionalArgument(QStringLiteral("profile"),
-                                 Text::tr("Name or file of a cluster to open."),
-                                 QStringLiteral("[profile]"));
+                                 Text::tr("Names or files of the clusters to open."),
+                                 QStringLiteral("[profile...]"));
     if (!parser.parse(arguments))
         return exitOptions(parser.errorText(), wrongUsage);
     if (parser.isSet(help))
@@ -92,6 +92,7 @@ Options parseStartupOptions(const QStringList &arguments)
         return exitOptions(QStringLiteral("binome ") + QCoreApplication::applicationVersion(), 0);
     Options options;
     options.profile = parser.positionalArguments().value(0);
+    options.otherProfiles = parser.positionalArguments().mid(1);
     options.demo = parser.isSet(demo);
     options.replay = parser.value(replay);
     options.tour = parser.value(tour);
@@ -101,7 +102,7 @@ Options parseStartupOptions(const QStringList &arguments)
         return exitOptions(error, wrongUsage);
     const bool good = parseEnumOption(parser.value(language), languages, options.language)
         && parseEnumOption(parser.value(theme), themes, options.theme)
-        && parser.positionalArguments().size() <= 1;
+        && (options.otherProfiles.isEmpty() || (!options.demo && options.replay.isEmpty()));
     return good ? options : exitOptions(parser.helpText(), wrongUsage);
 }
 } // namespace Gui

@@ -12,8 +12,10 @@ namespace Gui
 {
 // The command-line options.
 struct Options {
-    // The name of a saved cluster or a profile file. If empty, the last cluster is opened.
+    // The name of a saved cluster or a profile file. If empty, the last clusters are opened.
     QString profile;
+    QStringList otherProfiles; // opened too, but not shown
+    static constexpr QChar profileSeparator = u'\t'; // in a request to the running instance
     bool demo = false;
     QString replay; // the recording to open, if any
     QString tour; // the output folder of the tour, if any

@@ -53,7 +53,8 @@ SettingsDialog::SettingsDialog(Core::Settings &settings, QWidget *parent)
         });
     addSwitch<SettingKey::ReduceMotion>([] { return tr("Disable animations"); });
     addOutputFontFields();
-    addSwitch<SettingKey::OpenLastCluster>([] { return tr("Open the last cluster at startup"); });
+    addSwitch<SettingKey::OpenLastCluster>(
+        [] { return tr("Reopen the last clusters at startup"); });
     QCheckBox *tray
         = addSwitch<SettingKey::TrayIcon>([] { return tr("Show the status in the system tray"); });
     tray->setEnabled(QSystemTrayIcon::isSystemTrayAvailable());

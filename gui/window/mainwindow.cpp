@@ -17,6 +17,7 @@
 #include "gui/training/goalstrip.h"
 #include "gui/training/trainingfaults.h"
 #include "gui/window/actionmenus.h"
+#include "gui/window/allclusterspage.h"
 #include "gui/window/configurations.h"
 #include "gui/window/connectionbar.h"
 #include "gui/window/healthbanner.h"
@@ -58,6 +59,7 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
                               *m_actions, *this)),
       m_commands(new WindowCommands(*this, *m_menus, *m_machines)),
       m_pages(new QStackedWidget(this)), m_welcome(new WelcomePage(this)),
+      m_allClusters(new AllClustersPage(theme, m_clusters, this)),
       m_connections(new ConnectionBar(this)), m_roles(new RoleMenu(*m_center, m_clusters, this)),
       m_corner(new MenuCorner(*m_actions, *m_roles, *menuBar())), m_selected(new QMenu(this)),
       m_whyNotice(new WhyNotice(theme, *this)), m_rowButtons(findChildren<RowButtons *>())
@@ -66,6 +68,7 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
     resize(initialWindowSize(*screen()));
     setMinimumSize(960, 600);
     buildFrame();
+    connectClusterList();
     connectParts();
     connectSelectionSignals();
     whenLanguageChanges(this, [this] { retranslate(); });
@@ -76,6 +79,7 @@ void MainWindow::buildFrame()
 {
     m_pages->addWidget(m_welcome);
     m_pages->addWidget(m_page);
+    m_pages->addWidget(m_allClusters);
     auto *center = new QWidget(this);
     center->setObjectName(QStringLiteral("center"));
     center->setLayout(vbox({{hbox({m_sidebar, {m_pages, 1}}, 0), 1}, m_connections}, 0));
@@ -110,7 +114,6 @@ void MainWindow::connectParts()
         else
             refreshSidebar();
     });
-    connect(&m_clusters, &OpenClusters::listChanged, this, &MainWindow::refreshSidebar);
     connect(&m_page->pages(), &PageStack::currentChanged, this, [this] {
         refreshSidebar();
         refreshForSelection();
@@ -130,7 +133,6 @@ void MainWindow::connectParts()
     connect(m_machines, &MachineAccess::taskRequested, m_page, &ClusterPage::showTask);
     QMenu *logs = &m_page->tabs().logMenu();
     connect(logs, &QMenu::aboutToShow, this, [this, logs] { m_machines->fillWithLogs(*logs); });
-    connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::setCurrentCluster);
     connect(m_sidebar, &Sidebar::panelChosen, this, &MainWindow::showPanel);
     connect(m_actions, &WindowActions::refused, m_whyNotice, &WhyNotice::showRefusal);
     connect(m_welcome, &WelcomePage::addClusterRequested, m_actions->action(ActionId::AddCluster),
@@ -192,24 +194,6 @@ void MainWindow::connectSelectionSignals()
 
 // ---- clusters
 
-void MainWindow::addCluster(const QString &name, ClusterSource &source, Core::ActionSource *actions)
-{
-    m_center->add(name, source, actions);
-    m_clusters.add(name, source);
-    configurations().add(name, source);
-    setCurrentCluster(name);
-}
-
-void MainWindow::removeCluster(const QString &name)
-{
-    m_machines->close(name);
-    m_center->remove(name);
-    configurations().remove(name);
-    m_clusters.remove(name);
-    if (name == currentCluster())
-        setCurrentCluster(m_clusters.names().value(0));
-}
-
 ClusterSource *MainWindow::source() const
 {
     return m_clusters.current() ? m_clusters.current()->source : nullptr;
@@ -220,7 +204,7 @@ void MainWindow::setCurrentCluster(const QString &name)
     const bool same = name == currentCluster() && !name.isEmpty();
     m_clusters.setCurrent(name);
     const QString &now = currentCluster();
-    m_pages->setCurrentIndex(now.isEmpty() ? 0 : 1);
+    showCurrentPage();
     if (now.isEmpty()) // a detached page would keep showing the closed cluster
         m_page->pages().attachAll();
     setWindowTitle(now.isEmpty() ? tr("Binôme") : tr("%1 — Binôme").arg(now));
@@ -295,18 +279,6 @@ void MainWindow::refreshForSelection()
         m_menus->fill(*buttons, m_selection.subject());
     m_menus->fill(topology().scene());
     m_page->showFacts();
-}
-
-void MainWindow::refreshSidebar()
-{
-    QList<SidebarEntry> clusters;
-    for (const QString &name : m_clusters.names())
-        clusters << SidebarEntry{.id = name,
-                                 .text = name,
-                                 .tone = m_clusters.tone(name),
-                                 .toolTip = m_clusters.worstVerdictText(name)};
-    m_sidebar->setClusters(clusters, currentCluster());
-    m_page->tabs().refresh(*m_sidebar);
 }
 
 WindowState MainWindow::state() const

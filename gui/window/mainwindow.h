@@ -17,6 +17,7 @@ class QStackedWidget;
 namespace Gui
 {
 class ActionMenus;
+class AllClustersPage;
 class ConfPanel;
 class ConnectionBar;
 class GoalStrip;
@@ -40,8 +41,11 @@ public:
     // Adds a cluster and makes it current. Without `actions`, the window cannot change it.
     void addCluster(const QString &name, ClusterSource &source,
                     Core::ActionSource *actions = nullptr);
+    // The same, but the current cluster stays on screen.
+    void addBackgroundCluster(const QString &name, ClusterSource &source,
+                              Core::ActionSource *actions);
     void removeCluster(const QString &name);
-    // An empty or unknown name shows the welcome page.
+    // An empty or unknown name shows all clusters, or the welcome page if there is at most one.
     void setCurrentCluster(const QString &name);
     void closeCurrent(); // asks first if work would be lost
     const QString &currentCluster() const { return m_clusters.currentName(); }
@@ -57,6 +61,7 @@ public:
     const Theme &theme() const { return m_theme; }
     const OpenClusters &clusters() const { return m_clusters; }
     WelcomePage &welcome() { return *m_welcome; }
+    AllClustersPage &allClusters() { return *m_allClusters; }
     WindowActions &actions() { return *m_actions; }
     ActionCenter &actionCenter() { return *m_center; }
     ClusterPage &page() { return *m_page; }
@@ -77,6 +82,7 @@ public:
 
 signals:
     void recordingRequested(const QString &file);
+    void openClusterRequested(const QString &file); // a saved cluster that is not open
     void closeClusterRequested(const QString &name);
     void reconnectRequested(const QString &cluster, const Core::NodeName &machine);
     void roleChosen(const QString &cluster, Core::UserRole role);
@@ -89,12 +95,14 @@ protected:
 private:
     void buildFrame();
     GoalStrip *addGoalStrip(); // below the pages
+    void connectClusterList();
     void connectParts();
     void connectSelectionSignals(); // the actions for the selected subject
     void retranslate();
     void refresh(); // updates the window from the current cluster's view
     void refreshConnections();
     void refreshSidebar();
+    void showCurrentPage();
     void refreshForSelection(); // updates the facts and actions of the selection
 
     Theme &m_theme;
@@ -108,8 +116,9 @@ private:
     MachineAccess *m_machines;
     ActionMenus *m_menus;
     WindowCommands *m_commands;
-    QStackedWidget *m_pages; // the welcome page, then the cluster page
+    QStackedWidget *m_pages; // the welcome page, the cluster page and the page of all clusters
     WelcomePage *m_welcome;
+    AllClustersPage *m_allClusters;
     ConnectionBar *m_connections;
     GoalStrip *m_goals = addGoalStrip();
     RoleMenu *m_roles;

@@ -156,7 +156,9 @@ QListWidget *Sidebar::list(const QString &name)
 void Sidebar::setClusters(const QList<SidebarEntry> &clusters, const QString &current)
 {
     fill(*m_clusters, clusters, current);
-    m_clusters->setFixedHeight(rowHeight * int(std::clamp<qsizetype>(clusters.size(), 1, 6)) + 2);
+    const qsizetype mostRows = current.isEmpty() ? 15 : 6; // a current cluster has its pages below
+    m_clusters->setFixedHeight(rowHeight * int(std::clamp<qsizetype>(clusters.size(), 1, mostRows))
+                               + 2);
 }
 
 void Sidebar::setPanels(const QList<SidebarEntry> &panels, const QString &current)

@@ -19,7 +19,7 @@ struct SidebarEntry {
     QString toolTip = {};
 };
 
-// The navigation: the open clusters, then the pages of the current one.
+// The navigation: the clusters, then the pages of the current one.
 class Sidebar : public QWidget
 {
     Q_OBJECT

@@ -20,6 +20,7 @@
 #include "gui/topology/topologypanel.h"
 #include "gui/training/training.h"
 #include "gui/window/actionmenus.h"
+#include "gui/window/allclusterspage.h"
 #include "gui/window/helpdialog.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/panel.h"
@@ -113,6 +114,7 @@ void WindowCommands::connectSelectionCommands()
 void WindowCommands::openPalette()
 {
     auto *palette = new CommandPalette(m_actions.paletteEntries(), &m_window);
+    palette->addEntries(m_window.allClusters().paletteEntries(palette));
     palette->setWindowModality(Qt::WindowModal); // its entries belong to the current cluster
     showUntilClosed(palette);
     const OpenCluster *cluster = m_window.clusters().current();

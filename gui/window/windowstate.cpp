@@ -19,6 +19,7 @@ const QString idKey = QStringLiteral("selectedId");
 const QString movedKey = QStringLiteral("moved");
 const QString detachedKey = QStringLiteral("detached");
 const QString besideKey = QStringLiteral("overviewBeside");
+const QString wasOpenKey = QStringLiteral("wasOpen");
 
 QJsonObject detachedToJson(const QMap<QString, QRect> &detached)
 {
@@ -55,7 +56,8 @@ QByteArray serializeWindowState(const WindowState &state)
                              {idKey, state.selected.id},
                              {movedKey, moved},
                              {detachedKey, detachedToJson(state.detached)},
-                             {besideKey, state.overviewBeside}};
+                             {besideKey, state.overviewBeside},
+                             {wasOpenKey, state.wasOpen}};
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
@@ -69,6 +71,7 @@ WindowState parseWindowState(const QByteArray &text)
         state.selected = {SubjectKind(kind), object.value(idKey).toString()};
     state.detached = detachedFromJson(object);
     state.overviewBeside = object.value(besideKey).toBool();
+    state.wasOpen = object.value(wasOpenKey).toBool();
     const QJsonObject moved = object.value(movedKey).toObject();
     for (auto it = moved.constBegin(); it != moved.constEnd(); ++it) {
         const QJsonObject by = it->toObject();

@@ -19,6 +19,7 @@ struct WindowState {
     QMap<Core::NodeName, QPointF> moved;
     QMap<QString, QRect> detached; // pages in windows of their own, by id
     bool overviewBeside = false;
+    bool wasOpen = false; // the cluster was open when the program last ended
 };
 
 // Serializes the state, except for the geometry and the cluster, for the settings. An invalid value

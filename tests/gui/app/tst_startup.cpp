@@ -48,7 +48,8 @@ private slots:
         QTest::newRow("pages without a tour") << QStringList{QStringLiteral("--pages=guests")};
         QTest::newRow("unknown page")
             << QStringList{QStringLiteral("--tour=x"), QStringLiteral("--pages=guests,vms")};
-        QTest::newRow("two profiles") << QStringList{QStringLiteral("a"), QStringLiteral("b")};
+        QTest::newRow("two demos") << QStringList{
+            QStringLiteral("--demo"), QStringLiteral("office"), QStringLiteral("setup")};
     }
 
     void invalidArgumentsExitWithUsageStatus()
