@@ -12674,10 +12674,12 @@
     </message>
     <message>
         <source>The guest uses host devices (%1). It can only start on %2 if the same devices exist there.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM utilise des périphériques de l’hôte (%1). Elle ne peut démarrer sur %2 que si les mêmes périphériques y sont présents.</translation>
     </message>
     <message>
         <source>The guest needs %1 of memory, and %2 has %3 available.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La VM nécessite %1 de mémoire, mais il ne reste que %3 sur %2.</translation>
     </message>
     <message>
@@ -22507,6 +22509,14 @@
     <message>
         <source>%1 is trying to fence %2. Continue only if that attempt fails. A fence device set to “reboot” may power the node back on. %1 will keep waiting for fencing to succeed, so check that %2 stays off, then confirm that it is off</source>
         <translation>%1 tente le fencing de %2. Ne continuez que si cette tentative échoue. Un équipement de fencing réglé sur «&#xa0;reboot&#xa0;» peut rallumer le nœud. %1 continuera d’attendre la réussite du fencing&#xa0;: vérifiez que %2 reste éteint, puis confirmez son arrêt</translation>
+    </message>
+    <message>
+        <source>it uses CPU type %1, and the nodes have different CPUs: %2, %3. It crashes if the target CPU lacks a feature of that type</source>
+        <translation>elle utilise le type de processeur %1, mais les nœuds ont des processeurs différents&#xa0;: %2, %3. Elle plantera si le processeur cible ne prend pas en charge toutes les fonctionnalités de ce type</translation>
+    </message>
+    <message>
+        <source>%1 does not have enough free memory for %2. Stop a guest on that node first</source>
+        <translation>Mémoire libre insuffisante sur %1 pour %2. Arrêtez d’abord un invité sur ce nœud</translation>
     </message>
 </context>
 <context>

@@ -7,7 +7,7 @@
 if cd /etc/pve; then
   encoded storages grep -HE '^([a-z]+:|\s+(pool|nodes|content|shared|disable|target|schedule|comment|remove_job)\b)' \
     storage.cfg replication.cfg
-  encoded guest-files grep -HE '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|unused|net|mp)[0-9]+:|(rootfs|memory|vmstate):|\[)' \
+  encoded guest-files grep -HE '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|unused|net|mp)[0-9]+:|(rootfs|memory|vmstate|delete):|\[)' \
     nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf
   encoded ha-resources grep -E '^((vm|ct):|\s+state\b)' ha/resources.cfg
   for file in nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf; do [ ! -e "$file" ] || fact guest "$file"; done

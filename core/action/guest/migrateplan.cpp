@@ -63,7 +63,8 @@ void addSteps(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot 
 {
     if (moves.isEmpty())
         return;
-    checkTargetCapacity(plan, moves, snapshot);
+    checkTargetMemory(plan, moves, snapshot);
+    noteCapacityCheck(plan, moves, snapshot);
     if (plan.blocked())
         return;
     if (moves.size() > 1)
@@ -75,9 +76,9 @@ void addSteps(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot 
     for (const Move &move : moves)
         plan.steps.push_back(migrationStep(move));
 }
-} // namespace
 
-ActionPlan planMigrate(const Verb &verb, const ClusterSnapshot &snapshot)
+ActionPlan planMoveOfOneGuest(const Verb &verb, const ClusterSnapshot &snapshot,
+                              const std::function<void(ActionPlan &, const Move &)> &checkMove)
 {
     GuestDraft draft = guestDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Migrate %1 to %2"));
     const NodeName source = draft.node();
@@ -90,8 +91,27 @@ ActionPlan planMigrate(const Verb &verb, const ClusterSnapshot &snapshot)
     const Move move = makeGuestMove(draft.guest, source, target, snapshot);
     checkSourceAndTarget(draft.plan, source, target, snapshot);
     addMigrationChecks(draft.plan, move, draft.guest, snapshot);
+    checkGuestLock(draft.plan, move, snapshot);
+    checkMove(draft.plan, move);
     addSteps(draft.plan, {move}, snapshot);
     return draft.plan;
+}
+} // namespace
+
+ActionPlan planMigrate(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return planMoveOfOneGuest(verb, snapshot, [&snapshot](ActionPlan &plan, const Move &move) {
+        checkDevicesAndProcessor(plan, move, snapshot);
+    });
+}
+
+ActionPlan planCheckedMigration(const Verb &verb, const ClusterSnapshot &snapshot,
+                                const MoveCheck &checkMove)
+{
+    return planMoveOfOneGuest(verb, snapshot, [&checkMove](ActionPlan &plan, const Move &move) {
+        if (!plan.blocked())
+            checkMove(plan, move.target);
+    });
 }
 
 ActionPlan planEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -109,6 +129,8 @@ ActionPlan planEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
     for (const GuestView &guest : guestsOn(verb.node, snapshot)) {
         moves << makeGuestMove(guest, verb.node, target, snapshot);
         addMigrationChecks(plan, moves.constLast(), guest, snapshot);
+        checkGuestLock(plan, moves.constLast(), snapshot);
+        checkDevicesAndProcessor(plan, moves.constLast(), snapshot);
     }
     if (moves.isEmpty() && !plan.blocked())
         block(plan, "migrate.empty",

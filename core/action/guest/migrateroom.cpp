@@ -3,7 +3,10 @@
 #include "core/action/guest/migrateroom.h"
 
 #include "core/model/prediction/hardwarefit.h"
+#include "core/model/prediction/memorycheck.h"
 #include "core/parse/guestfiles.h"
+
+#include <algorithm>
 
 // Checks a guest's settings and the target's capacity in the last poll, before the user confirms.
 namespace Core
@@ -13,11 +16,6 @@ const GuestSettings *settingsOf(const Move &move, const ClusterSnapshot &snapsho
     const GuestStorage *files = freshFact(snapshot, move.source, &Machine::guestStorage);
     return files && files->settings.contains(move.vmid) ? &*files->settings.constFind(move.vmid)
                                                         : nullptr;
-}
-
-bool usesHostProcessor(const GuestSettings &guest)
-{
-    return guest.cpu.section(u',', 0, 0).section(u'=', -1) == QStringLiteral("host");
 }
 
 QStringList unmappedDevicesOf(const GuestSettings &guest)
@@ -41,50 +39,25 @@ QString blockingDevicesOf(const Move &move, const GuestSettings &guest)
     return devices.join(QStringLiteral(", "));
 }
 
-void checkSettings(ActionPlan &plan, const Move &move, const GuestSettings &guest,
-                   const Machine &source)
-{
-    if (!guest.lock.isEmpty())
-        block(plan, "migrate.locked",
-              Message::tr("%1 is locked (%2). The lock is released when its task ends. Only if no "
-                          "such task is running on either node, run: qm unlock %3",
-                          {move.name, guest.lock, QString::number(move.vmid)}),
-              rule, {evidenceAtLine(source.guestStorage, guest.lockLine)});
-    if (const QString devices = blockingDevicesOf(move, guest); !devices.isEmpty())
-        block(
-            plan, "migrate.devices",
-            Message::tr("%1 uses local devices on %2: %3. Remove them from the guest's hardware. A "
-                        "guest that requires them cannot be migrated",
-                        {move.name, move.source.text(), devices}),
-            rule, {evidenceAtLine(source.guestStorage, guest.deviceLine)});
-}
-
-// CPU types that every KVM-capable processor supports.
-bool hasCommonCpuType(const GuestSettings &guest)
-{
-    static const QStringList common{QString(), QStringLiteral("kvm64"), QStringLiteral("kvm32"),
-                                    QStringLiteral("qemu64"), QStringLiteral("qemu32")};
-    return common.contains(guest.cpu.section(u',', 0, 0).section(u'=', -1));
-}
-
 void checkProcessors(ActionPlan &plan, const Move &move, const GuestSettings &guest,
                      const Machine &source, const Machine &target)
 {
-    const QString sourceCpu = source.capacity.value.value_or(Capacity()).processor;
-    const QString targetCpu = target.capacity.value.value_or(Capacity()).processor;
-    if (hasCommonCpuType(guest) || !haveDifferentProcessors(source, target))
+    const Capacity *here = freshFact(source, source.capacity);
+    const Capacity *there = freshFact(target, target.capacity);
+    const std::optional<Misfit> misfit = runningProcessorMisfit(guest, source, target);
+    if (!here || !there || !misfit)
         return;
-    const QList<Argument> args{move.name, guest.cpu, sourceCpu, targetCpu};
+    const QList<Argument> args{move.name, guest.cpu, here->processor, there->processor};
     const QList<EvidenceRef> evidence{evidenceAtLine(source.guestStorage, guest.cpuLine),
                                       source.capacity.evidence, target.capacity.evidence};
-    if (usesHostProcessor(guest))
+    if (misfit->effect == FitEffect::PreventsStart)
         block(plan, "migrate.processor",
               Message::tr("%1 uses the host CPU (cpu: %2), and the nodes have different CPUs: %3, "
                           "%4. Set its CPU type to kvm64 (effective at its next start), or shut it "
                           "down and start it on the target node",
                           args),
               rule, evidence);
-    else if (!haveComparableProcessors(source, target))
+    else
         warn(plan, "migrate.processor",
              Message::tr("%1 uses CPU type %2, and the nodes have different CPUs: %3, %4. The "
                          "guest crashes if the target CPU lacks a feature of that type",
@@ -92,12 +65,56 @@ void checkProcessors(ActionPlan &plan, const Move &move, const GuestSettings &gu
              rule, evidence);
 }
 
-void checkMemory(ActionPlan &plan, const Machine &target, Bytes needed)
+bool areSettingsKnown(const QList<Move> &moves, const ClusterSnapshot &snapshot)
 {
-    const Bytes free = target.capacity.value->freeMemory;
-    const QList<Argument> args{target.name.text(), free, needed};
+    return std::ranges::all_of(
+        moves, [&snapshot](const Move &move) { return settingsOf(move, snapshot) != nullptr; });
+}
+} // namespace
+
+void checkGuestLock(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot)
+{
+    const GuestSettings *guest = settingsOf(move, snapshot);
+    if (guest && !guest->lock.isEmpty())
+        block(plan, "migrate.locked",
+              Message::tr("%1 is locked (%2). The lock is released when its task ends. Only if no "
+                          "such task is running on either node, run: qm unlock %3",
+                          {move.name, guest->lock, QString::number(move.vmid)}),
+              rule,
+              {evidenceAtLine(machineOf(snapshot, move.source).guestStorage, guest->lockLine)});
+}
+
+void checkDevicesAndProcessor(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot)
+{
+    const GuestSettings *guest = settingsOf(move, snapshot);
+    if (!guest)
+        return;
+    const Machine &source = machineOf(snapshot, move.source);
+    if (const QString devices = blockingDevicesOf(move, *guest); !devices.isEmpty())
+        block(
+            plan, "migrate.devices",
+            Message::tr("%1 uses local devices on %2: %3. Remove them from the guest's hardware. A "
+                        "guest that requires them cannot be migrated",
+                        {move.name, move.source.text(), devices}),
+            rule, {evidenceAtLine(source.guestStorage, guest->deviceLine)});
+    checkProcessors(plan, move, *guest, source, machineOf(snapshot, move.target));
+}
+
+void checkTargetMemory(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
+{
+    const GuestStorage *files
+        = freshFact(snapshot, moves.constFirst().source, &Machine::guestStorage);
+    const Machine &target = machineOf(snapshot, moves.constFirst().target);
+    const Capacity *capacity = freshFact(target, target.capacity);
+    if (!files || !capacity || !areSettingsKnown(moves, snapshot))
+        return;
+    QList<int> guests;
+    for (const Move &move : moves)
+        guests << move.vmid;
+    const Bytes needed = memoryNeededBy(guests, target, *files, GuestArrival::LiveMigration);
+    const QList<Argument> args{target.name.text(), capacity->freeMemory, needed};
     const QList<EvidenceRef> evidence{target.capacity.evidence};
-    if (free < needed)
+    if (capacity->freeMemory < needed)
         block(plan, "migrate.memory",
               Message::tr("%1 has %2 of free memory, but %3 is required. Migrate fewer guests, or "
                           "stop one on that node",
@@ -108,37 +125,14 @@ void checkMemory(ActionPlan &plan, const Machine &target, Bytes needed)
              Message::tr("%1 has enough free memory: %2 for the %3 required", args), rule,
              evidence);
 }
-} // namespace
 
-void checkLockAndDevices(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot)
+void noteCapacityCheck(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
 {
-    if (const GuestSettings *guest = settingsOf(move, snapshot))
-        checkSettings(plan, move, *guest, machineOf(snapshot, move.source));
-}
-
-void checkTargetCapacity(ActionPlan &plan, const QList<Move> &moves,
-                         const ClusterSnapshot &snapshot)
-{
-    const Machine source = snapshot.machines.value(moves.constFirst().source);
-    const Machine target = snapshot.machines.value(moves.constFirst().target);
-    const bool sourceReported = freshFact(source, source.capacity);
-    const bool targetReported = freshFact(target, target.capacity);
-    bool guestsReported = true;
-    Bytes needed;
-    for (const Move &move : moves) {
-        const GuestSettings *guest = settingsOf(move, snapshot);
-        guestsReported = guestsReported && guest;
-        if (!guest)
-            continue;
-        checkSettings(plan, move, *guest, source);
-        if (sourceReported && targetReported)
-            checkProcessors(plan, move, *guest, source, target);
-        needed.value += guest->memory.value_or(defaultMemory).value;
-    }
-    if (targetReported && guestsReported)
-        checkMemory(plan, target, needed);
+    const Move &first = moves.constFirst();
     // The snapshot may be ten seconds old.
-    if (sourceReported && targetReported && guestsReported)
+    if (freshFact(snapshot, first.source, &Machine::capacity)
+        && freshFact(snapshot, first.target, &Machine::capacity)
+        && areSettingsKnown(moves, snapshot))
         note(plan, "migrate.asked",
              Message::tr("The first step rechecks locks, devices, CPUs and memory. The migration "
                          "aborts if a pre-check fails"),
@@ -147,7 +141,7 @@ void checkTargetCapacity(ActionPlan &plan, const QList<Move> &moves,
         note(plan, "migrate.asked",
              Message::tr("The first step checks locks, devices, CPUs and free memory on %1. The "
                          "migration aborts if a pre-check fails",
-                         {target.name.text()}),
+                         {first.target.text()}),
              rule);
 }
 

@@ -6,16 +6,18 @@
 
 namespace Core
 {
-// Checks locks, devices, processors and memory in the snapshot, and adds blockers or warnings. A
-// note lists the facts that the snapshot lacks. capacityCheckStep() checks again on the nodes.
-void checkTargetCapacity(ActionPlan &plan, const QList<Move> &moves,
-                         const ClusterSnapshot &snapshot);
-void checkLockAndDevices(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot);
+// These checks read the snapshot. capacityCheckStep() checks again on the nodes.
+void checkGuestLock(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot);
+// For a stack whose nodes do not report what a guest needs, so that misfitsOn() cannot decide.
+void checkDevicesAndProcessor(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot);
+// Blocks unless all the VMs fit into the target's free memory. Adds nothing if that is unknown.
+void checkTargetMemory(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot);
+// Announces capacityCheckStep(), and whether it is the first check of these facts.
+void noteCapacityCheck(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot);
 // Host devices without a cluster-wide mapping. Proxmox VE's own pre-check decides on mapped ones.
 QStringList unmappedDevicesOf(const GuestSettings &guest);
 // Returns null if the settings are unknown.
 const GuestSettings *settingsOf(const Move &move, const ClusterSnapshot &snapshot);
-bool usesHostProcessor(const GuestSettings &guest);
 
 // A read-only step that reads the guests' configurations and the target's capacity. Fails if a
 // guest is locked or depends on its node's devices or processor, or if the target lacks memory.

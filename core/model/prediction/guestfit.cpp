@@ -198,9 +198,14 @@ Misfits misfitsOn(const NodeName &node, const GuestView &guest, const GuestStora
                                  .configuration = configurationOnArrival(guest.id, files, arrival),
                                  .source = machineOf(snapshot, guest.hosts.value(0, guest.home)),
                                  .target = machineOf(snapshot, node)};
-    const Misfits found = storageMisfits(arriving, files.storages) + bridgeMisfits(arriving)
+    Misfits found = storageMisfits(arriving, files.storages) + bridgeMisfits(arriving)
         + fileAndDeviceMisfits(arriving)
         + hardwareMisfits(guest.id, arriving.source, arriving.target, arrival);
+    if (arrival == GuestArrival::LiveMigration) {
+        if (const std::optional<Misfit> misfit = runningProcessorMisfit(
+                arriving.configuration.settings, arriving.source, arriving.target))
+            found << *misfit;
+    }
     return withAcceptancesApplied(found, arriving, snapshot.acceptedSettings);
 }
 

@@ -98,6 +98,28 @@ Misfits machineVersionMisfits(const QString &machine, const Hypervisor &target, 
         return {};
     return {misfit};
 }
+
+QString cpuTypeOf(const GuestSettings &guest)
+{
+    return guest.cpu.section(u',', 0, 0).section(u'=', -1);
+}
+
+// CPU types that every KVM-capable processor supports.
+bool hasCommonCpuType(const GuestSettings &guest)
+{
+    static const QStringList common{QString(), u"kvm64"_s, u"kvm32"_s, u"qemu64"_s, u"qemu32"_s};
+    return common.contains(cpuTypeOf(guest));
+}
+
+// Whether both nodes report their CPU flags, and have processors of the same vendor.
+bool haveComparableProcessors(const Machine &source, const Machine &target)
+{
+    const Hypervisor here = lastHypervisorOf(source);
+    const Hypervisor there = lastHypervisorOf(target);
+    const QString amdOnly = u"svm"_s;
+    return !here.cpuFlags.isEmpty() && !there.cpuFlags.isEmpty()
+        && hasCpuFlag(here, amdOnly) == hasCpuFlag(there, amdOnly);
+}
 } // namespace
 
 Misfits hardwareMisfits(int guest, const Machine &source, const Machine &target,
@@ -128,20 +150,31 @@ bool mayRunNewerMachine(int guest, const Machine &source, const Machine &target)
         && hardwareOnArrival(guest, there, GuestArrival::LiveMigration).machine.isEmpty();
 }
 
-bool haveDifferentProcessors(const Machine &source, const Machine &target)
+std::optional<Misfit> runningProcessorMisfit(const GuestSettings &guest, const Machine &source,
+                                             const Machine &target)
 {
     const QString here = source.capacity.value.value_or(Capacity()).processor;
     const QString there = target.capacity.value.value_or(Capacity()).processor;
-    return !here.isEmpty() && !there.isEmpty() && here != there;
+    if (hasCommonCpuType(guest) || here.isEmpty() || there.isEmpty() || here == there)
+        return std::nullopt;
+    Misfit misfit{
+        .aspect = FitAspect::Processor, .key = u"cpu"_s, .evidence = target.capacity.evidence};
+    if (usesHostProcessor(guest)) {
+        misfit.why = Message::tr("it uses the host CPU, and the nodes have different CPUs");
+        return misfit;
+    }
+    if (haveComparableProcessors(source, target))
+        return std::nullopt;
+    misfit.effect = FitEffect::Unknown;
+    misfit.why = Message::tr("it uses CPU type %1, and the nodes have different CPUs: %2, %3. It "
+                             "crashes if the target CPU lacks a feature of that type",
+                             {guest.cpu, here, there});
+    return misfit;
 }
 
-bool haveComparableProcessors(const Machine &source, const Machine &target)
+bool usesHostProcessor(const GuestSettings &guest)
 {
-    const Hypervisor here = lastHypervisorOf(source);
-    const Hypervisor there = lastHypervisorOf(target);
-    const QString amdOnly = u"svm"_s;
-    return !here.cpuFlags.isEmpty() && !there.cpuFlags.isEmpty()
-        && hasCpuFlag(here, amdOnly) == hasCpuFlag(there, amdOnly);
+    return cpuTypeOf(guest) == u"host";
 }
 
 bool isOlderRelease(const QString &version, const QString &other)

@@ -13,9 +13,11 @@ Misfits hardwareMisfits(int guest, const Machine &source, const Machine &target,
                         GuestArrival arrival);
 // Whether the VM takes the newest machine version at each start, and the target's QEMU is older.
 bool mayRunNewerMachine(int guest, const Machine &source, const Machine &target);
-bool haveDifferentProcessors(const Machine &source, const Machine &target); // false if unknown
-// Whether both nodes report their CPU flags, and have processors of the same vendor.
-bool haveComparableProcessors(const Machine &source, const Machine &target);
+// Part of misfitsOn() for a live migration: a running VM keeps the processor that it started with.
+// The effect is Unknown if the two processors cannot be compared.
+std::optional<Misfit> runningProcessorMisfit(const GuestSettings &guest, const Machine &source,
+                                             const Machine &target);
+bool usesHostProcessor(const GuestSettings &guest);
 // Compares the first two numbers of versions such as "9.2.1". False if either is unknown.
 bool isOlderRelease(const QString &version, const QString &other);
 } // namespace Core

@@ -12,6 +12,20 @@ namespace
 constexpr Bytes defaultGuestMemory{512LL * 1024 * 1024}; // the default in qm.conf(5)
 } // namespace
 
+Bytes memoryNeededBy(const QList<int> &guests, const Machine &node, const GuestStorage &files,
+                     GuestArrival arrival)
+{
+    Bytes needed;
+    for (const int guest : guests) {
+        const GuestSettings settings = arrival == GuestArrival::Start
+            ? startupOf(guest, files).settings
+            : files.settings.value(guest);
+        const Bytes configured = settings.memory.value_or(defaultGuestMemory);
+        needed.value += containerMemoryOf(guest, node).value_or(configured).value;
+    }
+    return needed;
+}
+
 Consequence checkMemoryForGuests(const QList<GuestView> &guests, const NodeName &to,
                                  const ClusterSnapshot &snapshot, const GuestStorage *files)
 {
@@ -25,12 +39,10 @@ Consequence checkMemoryForGuests(const QList<GuestView> &guests, const NodeName 
     if (!there)
         return line(VerdictState::Unknown, unknown, {to.text()});
     if (files) {
-        Bytes needed;
-        for (const GuestView &guest : guests) {
-            const Bytes configured
-                = startupOf(guest.id, *files).settings.memory.value_or(defaultGuestMemory);
-            needed.value += containerMemoryOf(guest.id, machine).value_or(configured).value;
-        }
+        QList<int> ids;
+        for (const GuestView &guest : guests)
+            ids << guest.id;
+        const Bytes needed = memoryNeededBy(ids, machine, *files);
         return needed <= there->freeMemory
             ? line(VerdictState::Ok,
                    QT_TRANSLATE_NOOP("Core", "%1 has enough memory for these guests"), {to.text()})

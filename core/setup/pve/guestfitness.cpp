@@ -4,6 +4,11 @@
 
 #include "core/model/facts/calendarevent.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/prediction/guestfit.h"
+#include "core/model/prediction/memorycheck.h"
+#include "core/model/prediction/nodeprovisions.h"
+#include "core/parse/guestneeds.h"
 #include "core/parse/gueststorage.h"
 
 namespace Core
@@ -24,16 +29,102 @@ Storage storageForGuestDisk(const GuestDisk &disk, const GuestStorage &files)
     return storage ? *storage : Storage();
 }
 
-void checkGuestDisk(const GuestDisk &disk, const Storage &storage, const NodeName &peer,
-                    StageReport &report)
+void addSurveyedNeeds(Machine &node, const MachineSurvey &survey)
 {
+    const QByteArray text = survey.decoded("guest-needs");
+    const Expected<GuestNeeds> needs = parseGuestNeeds(text);
+    const Expected<Hypervisor> hypervisor = parseHypervisor(text);
+    if (needs && hypervisor && !survey.has("guest-needs-failed")) {
+        node.guestNeeds.value = *needs;
+        node.hypervisor.value = *hypervisor;
+        return;
+    }
+    node.guestNeeds.error
+        = Error{ErrorKind::CommandFailed,
+                Message::tr("Cannot read the guest configuration files on %1", {node.name.text()}),
+                {}};
+}
+
+// The facts that misfitsOn() reads, as the probes would report them.
+Machine surveyedPveNode(const NodeName &name, const MachineSurvey &survey,
+                        const QStringList &moreInterfaces)
+{
+    Machine node;
+    node.name = name;
+    node.contact.state = ContactState::Connected;
+    NetInterfaces interfaces;
+    for (const QString &interfaceName : survey.values("interface") + moreInterfaces)
+        interfaces.emplace_back().name = interfaceName;
+    node.interfaces.value = interfaces;
+    ZfsPools pools;
+    for (const QString &line : survey.values("zpool"))
+        pools << ZfsPool{.name = line.section(u' ', 0, 0), .health = line.section(u' ', 1, 1)};
+    if (!pools.isEmpty())
+        node.zfsPools.value = pools;
+    addSurveyedNeeds(node, survey);
+    return node;
+}
+
+// A survey lists every interface, so a bridge is missing even if the guest's own node lacks it too.
+ClusterSnapshot surveyedPvePair(const NodeName &home, const QStringList &bridges,
+                                const SetupState &state)
+{
+    ClusterSnapshot pair;
+    for (const NodeName &name : state.spec.nodeNames())
+        pair.machines.insert(
+            name, surveyedPveNode(name, state.of(name), name == home ? bridges : QStringList()));
+    return pair;
+}
+
+const char *setupCheckIdOf(const Misfit &misfit)
+{
+    if (misfit.effect == FitEffect::Unchecked || misfit.effect == FitEffect::Unknown)
+        return misfit.aspect == FitAspect::Device ? "setup.guest.devices" : "setup.guest.unchecked";
+    switch (misfit.aspect) {
+    case FitAspect::StorageScope:
+    case FitAspect::Storage:
+        return "setup.guest.storage";
+    case FitAspect::Bridge:
+        return "setup.guest.bridge";
+    case FitAspect::Device:
+        return "setup.guest.devices";
+    case FitAspect::File:
+    case FitAspect::Processor:
+    case FitAspect::MachineVersion:
+        break;
+    }
+    return "setup.guest.unfit";
+}
+
+void reportSetupMisfit(const Misfit &misfit, const PveSetupGuest &guest, const NodeName &peer,
+                       StageReport &report)
+{
+    const MessageList why{misfit.why};
+    Message text = Message::tr("%1 may not start on %2: %3", {guest.idText(), peer.text(), why});
+    if (misfit.effect == FitEffect::PreventsStart)
+        text = Message::tr("%1 could not start on %2: %3", {guest.idText(), peer.text(), why});
+    else if (misfit.effect == FitEffect::StartsWithout)
+        text = Message::tr("%1: %2", {guest.idText(), why});
+    if (firstWith(report.findings, &Finding::text, text))
+        return;
+    if (misfit.effect == FitEffect::PreventsStart)
+        report.block(setupCheckIdOf(misfit), text);
+    else
+        report.warn(setupCheckIdOf(misfit), text);
+}
+
+void checkVolumeIsReplicated(const GuestDisk &disk, const Storage &storage, const Machine &node,
+                             StageReport &report)
+{
+    const NodeName &peer = node.name;
     const QString volume = disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume;
-    if (!isEnabledOn(storage, peer))
+    const std::optional<Misfit> misfit = storageMisfitOn(node, storage);
+    if (misfit && misfit->aspect == FitAspect::StorageScope)
         report.block("setup.guest.storage",
                      Message::tr("%1 (%2) is on a storage that is not enabled on %3. Move it to "
                                  "the ZFS storage.",
                                  {disk.slot, volume, peer.text()}));
-    else if (!isLocal(disk, storage) || isReplicable(disk, storage))
+    else if (!isLocal(disk, storage) || isReplicable(disk, storage) || providesImage(node, disk))
         return;
     else if (disk.volume.endsWith(u".iso", Qt::CaseInsensitive))
         report.block("setup.guest.cd",
@@ -50,28 +141,6 @@ void checkGuestDisk(const GuestDisk &disk, const Storage &storage, const NodeNam
                      Message::tr("%1 (%2) cannot be replicated, because it is not a ZFS volume of "
                                  "this guest. Move it to the ZFS storage.",
                                  {disk.slot, volume}));
-}
-
-void checkGuestSettings(const GuestSettings &settings, const NodeName &peer,
-                        const MachineSurvey &survey, StageReport &report)
-{
-    for (const QString &bridge : settings.bridges) {
-        if (!survey.values("interface").contains(bridge))
-            report.block("setup.guest.bridge",
-                         Message::tr("%1 has no bridge %2. Create it there, or choose another "
-                                     "bridge for the guest.",
-                                     {peer.text(), bridge}));
-    }
-    if (!settings.devices.isEmpty())
-        report.warn("setup.guest.devices",
-                    Message::tr("The guest uses host devices (%1). It can only start on %2 if the "
-                                "same devices exist there.",
-                                {settings.devices.join(u", "), peer.text()}));
-    const Bytes available = fromKiB(survey.value("free-memory").left(12).toLongLong());
-    if (settings.memory && available.value > 0 && available < *settings.memory)
-        report.warn("setup.guest.memory",
-                    Message::tr("The guest needs %1 of memory, and %2 has %3 available.",
-                                {*settings.memory, peer.text(), available}));
 }
 
 // A job may start late and run for a long time, so it is overdue only after an hour.
@@ -93,13 +162,33 @@ void checkGuestFitness(const PveSetupGuest &guest, const SetupState &state, Stag
     if (!files)
         return report.block("setup.guest.files", files.error().what);
     const NodeName &peer = state.spec.peerOf(guest.node).name;
+    const GuestStartup startup = startupOf(guest.id, *files);
+    const ClusterSnapshot pair = surveyedPvePair(guest.node, startup.settings.bridges, state);
+    const Machine &target = machineOf(pair, peer);
+    GuestView view;
+    view.id = guest.id;
+    view.home = guest.node;
+    QStringList refusedSlots;
     // A job also fails on an unused volume that it cannot replicate.
     for (const GuestDisk &disk : files->disks + files->kept) {
-        const bool isOnlyKept = files->kept.contains(disk);
-        if (disk.guest == guest.id && !(isOnlyKept && disk.skipsReplication))
-            checkGuestDisk(disk, storageForGuestDisk(disk, *files), peer, report);
+        const bool isOnlyKept = files->kept.contains(disk) && !startup.disks.contains(disk);
+        if (disk.guest != guest.id || (isOnlyKept && disk.skipsReplication))
+            continue;
+        const qsizetype known = report.findings.size();
+        checkVolumeIsReplicated(disk, storageForGuestDisk(disk, *files), target, report);
+        if (report.findings.size() > known)
+            refusedSlots << disk.slot;
     }
-    checkGuestSettings(files->settings.value(guest.id), peer, state.of(peer), report);
+    for (const Misfit &misfit : misfitsOn(peer, view, *files, pair)) {
+        if (!refusedSlots.contains(misfit.key))
+            reportSetupMisfit(misfit, guest, peer, report);
+    }
+    const Bytes available = fromKiB(state.of(peer).value("free-memory").left(12).toLongLong());
+    if (available.value > 0 && available < memoryNeededBy({guest.id}, target, *files))
+        report.warn("setup.guest.memory",
+                    Message::tr("%1 does not have enough free memory for %2. Stop a guest on that "
+                                "node first",
+                                {peer.text(), guest.idText()}));
 }
 
 QStringList replicableVolumesOf(const PveSetupGuest &guest, const SetupState &state)

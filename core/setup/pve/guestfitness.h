@@ -8,7 +8,8 @@
 // skips some of the guest's disks, and an HA resource that has no replica at all.
 namespace Core
 {
-// Reports the disks, bridges, devices and memory that the other node would lack.
+// Reports what misfitsOn() finds in the surveys, a lack of memory, and the volumes that a job
+// cannot replicate.
 void checkGuestFitness(const PveSetupGuest &guest, const SetupState &state, StageReport &report);
 // The names of the ZFS volumes that a replication job copies: "vm-100-disk-0".
 QStringList replicableVolumesOf(const PveSetupGuest &guest, const SetupState &state);

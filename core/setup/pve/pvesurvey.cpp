@@ -18,6 +18,13 @@ constexpr auto pveImageSurvey
 fi
 )sh";
 
+// Runs the program of the probe "guest-needs", whose text is in $needs.
+constexpr auto pveGuestNeedsSurvey = R"sh(if [ -n "$guest" ]; then
+  needs=$(timeout 45 perl -e "$needs" -- "$BINOME_ROOT" "$self") || fact guest-needs-failed yes
+  encoded guest-needs printf '%s\n' "$needs"
+fi
+)sh";
+
 // The output is compared with the network cards of the guests.
 constexpr auto pveQuorumServerSurvey
     = R"sh(ip -o link | sed -n 's,.* link/ether \([^ ]*\).*,mac \1,p'
@@ -33,6 +40,8 @@ QByteArray pveSurvey(const SetupSpec &spec, const NodeName &machine)
         + nodeScript(QStringLiteral("survey-pve-pools.sh")).toUtf8();
     script += "guest=" + quoted(spec.settings[guestIdSetting()])
         + "\nimage=" + quoted(spec.settings[guestImageSetting()]) + '\n' + pveImageSurvey;
+    script += "needs=" + quoted(nodeScript(QStringLiteral("guest-needs.pl"))) + '\n'
+        + pveGuestNeedsSurvey;
     if (const QString pool = spec.settings[zfsPoolSetting()]; !pool.isEmpty())
         script += R"(if [ -z "$suspended" ] && ! timeout 45 zpool list )" + quoted(pool)
             + " >/dev/null; then\n" + unusedDiskSurvey(spec.node(machine).settings[diskSetting()])

@@ -9,6 +9,7 @@
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/guestfit.h"
 #include "core/model/prediction/hardwarefit.h"
+#include "core/model/prediction/memorycheck.h"
 #include "core/model/prediction/nodeprovisions.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
@@ -171,15 +172,9 @@ void checkMovedDevices(const CheckedMove &move)
         move.permanent << reasonFor(settings.mappedDevices);
 }
 
-// A running VM keeps the processor and the machine version with which it was started.
-void checkRunningHardware(const CheckedMove &move)
+// A running VM keeps the machine version with which it was started.
+void warnOfOlderQemu(const CheckedMove &move)
 {
-    if (usesHostProcessor(move.files.settings.value(move.guest.id))
-        && haveDifferentProcessors(move.source, move.target))
-        move.blockPermanently(
-            "migrate.processor",
-            Message::tr("it uses the host CPU, and the nodes have different CPUs"),
-            move.target.capacity.evidence);
     if (mayRunNewerMachine(move.guest.id, move.source, move.target))
         warn(move.plan, "migrate.release",
              Message::tr("%2 has an older QEMU than %3. The live migration of %1 fails if the VM "
@@ -229,6 +224,9 @@ void checkFitOfTarget(const CheckedMove &move)
         } else if (misfit.effect == FitEffect::StartsWithout) {
             warn(doubts, "migrate.optional", Message::tr("%1: %2", {name, MessageList{misfit.why}}),
                  "P29");
+        } else if (misfit.effect == FitEffect::Unknown && misfit.aspect == FitAspect::Processor) {
+            warn(doubts, "migrate.processor",
+                 Message::tr("%1: %2", {name, MessageList{misfit.why}}), "P29", {misfit.evidence});
         } else if (misfit.effect != FitEffect::Accepted) {
             // A failed live migration leaves the guest running, and a missing fact may arrive
             // before the plan runs.
@@ -291,7 +289,7 @@ MessageList addMoveObstacles(ActionPlan &plan, const GuestView &guest, const Nod
     checkMovedDevices(move);
     checkJobOfMove(move);
     if (mode == MoveMode::Live)
-        checkRunningHardware(move);
+        warnOfOlderQemu(move);
     if (mode != MoveMode::Stopped)
         checkFitOfTarget(move);
     return permanent;
@@ -305,6 +303,34 @@ void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName 
         return;
     warnOfErasedWrites(plan, guest.id, snapshot);
     addMoveObstacles(plan, guest, target, mode, snapshot);
+}
+
+void warnIfMemoryIsShort(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &target,
+                         MoveMode modeOfVms, const ClusterSnapshot &snapshot)
+{
+    const Machine &node = machineOf(snapshot, target);
+    const GuestStorage *files = freshFact(node, node.guestStorage);
+    const Capacity *capacity = freshFact(node, node.capacity);
+    const Finding *earlier = firstWith(plan.findings, &Finding::id, u"migrate.memory"_s);
+    if (!files || !capacity || (earlier && earlier->severity == Severity::Blocker))
+        return;
+    Bytes needed;
+    for (const GuestView &guest : guests) {
+        const bool isLive = modeOfVms == MoveMode::Live && !guest.isContainer;
+        if (!guest.hosts.isEmpty() && !guest.hosts.contains(target))
+            needed.value
+                += memoryNeededBy({guest.id}, node, *files,
+                                  isLive ? GuestArrival::LiveMigration : GuestArrival::Start)
+                       .value;
+    }
+    if (needed <= capacity->freeMemory)
+        return;
+    plan.findings.removeIf([](const Finding &finding) { return finding.id == u"migrate.memory"; });
+    // Without figures, because a warning that changes would need a new confirmation.
+    warn(plan, "migrate.memory",
+         Message::tr("%1 does not have enough free memory for %2. Stop a guest on that node first",
+                     {target.text(), namesOf(guests)}),
+         "P29", {node.capacity.evidence});
 }
 
 Message permanentMoveObstacleOf(const GuestView &guest, const NodeName &target,

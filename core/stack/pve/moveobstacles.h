@@ -14,6 +14,10 @@ enum class MoveMode : quint8 { Live, Restart, Stopped };
 // replication that the move runs.
 void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName &target,
                        MoveMode mode, const ClusterSnapshot &snapshot);
+// For all the guests that the plan moves to the node. Replaces an earlier result about a part of
+// them, unless that blocks the plan.
+void warnIfMemoryIsShort(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &target,
+                         MoveMode modeOfVms, const ClusterSnapshot &snapshot);
 // The obstacle that keeps a running guest on its node by design, such as a host device. Empty if
 // there is none, or only a fault that the user should fix.
 Message permanentMoveObstacleOf(const GuestView &guest, const NodeName &target,

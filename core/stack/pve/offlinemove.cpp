@@ -90,10 +90,11 @@ void checkOfflineMove(GuestDraft &draft, const NodeName &target)
                     isStopped ? Message::tr("%1 is already on %2", args)
                               : Message::tr("%1 is already running on %2", args));
     const Move move{draft.guest.id, draft.name(), source, target};
-    checkLockAndDevices(draft.plan, move, draft.snapshot);
+    checkGuestLock(draft.plan, move, draft.snapshot);
     if (!draft.plan.blocked())
         checkGuestCanMove(draft.plan, draft.guest, target,
                           isStopped ? MoveMode::Stopped : MoveMode::Restart, draft.snapshot);
+    warnIfMemoryIsShort(draft.plan, {draft.guest}, target, MoveMode::Restart, draft.snapshot);
     if (!draft.plan.blocked())
         reportOfflineCopy(draft, target);
 }

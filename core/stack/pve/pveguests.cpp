@@ -142,8 +142,11 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
     draft.checkMove(target);
     checkHaTarget(draft.plan, target, draft.snapshot);
     checkRules(draft, target);
-    checkGuestCanMove(draft.plan, draft.guest, target, live ? MoveMode::Live : MoveMode::Restart,
-                      draft.snapshot);
+    const MoveMode mode = live ? MoveMode::Live : MoveMode::Restart;
+    checkGuestCanMove(draft.plan, draft.guest, target, mode, draft.snapshot);
+    warnIfMemoryIsShort(draft.plan,
+                        guestsOfServices(followersOf(draft, target) << draft.sid(), draft.snapshot),
+                        target, mode, draft.snapshot);
     const bool copies = copiesDisks(draft.guest.id, draft.node(), draft.snapshot);
     if (copies && !draft.plan.blocked()
         && !noteReplicatedDisks(draft.plan, draft.guest, target, draft.snapshot))

@@ -24,16 +24,14 @@ namespace
 ActionPlan planLiveMigration(const Verb &verb, const GuestView &guest,
                              const ClusterSnapshot &snapshot)
 {
-    ActionPlan plan = planMigrate(verb, snapshot);
+    ActionPlan plan
+        = planCheckedMigration(verb, snapshot, [&](ActionPlan &draft, const NodeName &target) {
+              checkGuestCanMove(draft, guest, target, MoveMode::Live, snapshot);
+          });
     if (plan.steps.empty())
         return plan;
     const Move move{verb.vmid, guestName(guest), plan.touches.constFirst(),
                     plan.touches.constLast()};
-    checkGuestCanMove(plan, guest, move.target, MoveMode::Live, snapshot);
-    if (plan.blocked()) {
-        plan.steps.clear();
-        return plan;
-    }
     // Insert the pre-check after the step that checks the nodes.
     plan.steps.insert(plan.steps.begin() + 1, preflightStep(move, false));
     if (noteReplicatedDisks(plan, guest, move.target, snapshot))
@@ -90,24 +88,17 @@ void mergeMove(NodeDraft &draft, ActionPlan move)
     draft.add(std::move(move.steps));
 }
 
-// A container's memory is a limit and not a reservation, so only VMs count.
-void checkCapacityForVms(NodeDraft &draft, const QList<GuestView> &guests, const NodeName &target)
+// A container may use far less than it counts for, so only the VMs can block the plan.
+void checkMemoryOfDrain(NodeDraft &draft, const QList<GuestView> &guests, const NodeName &target)
 {
     QList<Move> moves;
     for (const GuestView &guest : guests) {
         if (!guest.isContainer)
             moves << Move{guest.id, guestName(guest), draft.node(), target};
     }
-    if (moves.isEmpty())
-        return;
-    ActionPlan checked;
-    checkTargetCapacity(checked, moves, draft.snapshot);
-    checked.findings.removeIf([](const Finding &finding) {
-        return finding.id == u"migrate.asked" || finding.id == u"migrate.locked"
-            || finding.id == u"migrate.devices"
-            || (finding.id == u"migrate.processor" && finding.severity == Severity::Blocker);
-    });
-    addFindingsOnce(draft.plan, checked.findings);
+    if (!moves.isEmpty())
+        checkTargetMemory(draft.plan, moves, draft.snapshot);
+    warnIfMemoryIsShort(draft.plan, guests, target, MoveMode::Live, draft.snapshot);
 }
 
 void noteStoppedGuests(NodeDraft &draft)
@@ -158,7 +149,7 @@ ActionPlan planPveEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
                   withRestartOnFailure(planWithLockWaits(planPveMove, move, snapshot), guest,
                                        verb.node, snapshot));
     }
-    checkCapacityForVms(draft, guests, target);
+    checkMemoryOfDrain(draft, guests, target);
     noteStoppedGuests(draft);
     noteGuestLocks(draft.plan, snapshot);
     if (guests.size() > 1)

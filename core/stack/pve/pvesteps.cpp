@@ -90,6 +90,7 @@ QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &ser
         (mode == MoveMode::Live ? expectMigration : expectRestart)(plan, {guest}, target);
         checkGuestCanMove(plan, guest, target, mode, snapshot);
     }
+    warnIfMemoryIsShort(plan, guests, target, modeOfVms, snapshot);
     checkIncomingGuestData(plan, guests, target, plan.touches.value(0, target).text(), snapshot);
     return goals;
 }

@@ -164,6 +164,13 @@ private slots:
         QCOMPARE(findings(pair.plan("guest")), "setup.guest." + blocker.toUtf8());
     }
 
+    void needsThatCouldNotBeReadAreAWarning()
+    {
+        const ActionPlan plan = beforeHa().fact(pve2, "guest-needs-failed", "yes").plan("guest");
+        QVERIFY(!plan.blocked());
+        QVERIFY(findings(plan, Severity::Warning).contains("setup.guest.unchecked"));
+    }
+
     void aGuestOnSharedStorageNeedsNoJob()
     {
         Pair pair = beforeReplication().edit("guest-files", " tank:", " nas:");

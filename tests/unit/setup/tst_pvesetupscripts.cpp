@@ -142,6 +142,23 @@ private slots:
         QCOMPARE(pveRecord(pair, u"drill-100"_s), u"131 1798330000"_s);
     }
 
+    void theSurveyReadsWhatTheGuestNeeds()
+    {
+        FolderNodes nodes;
+        nodes.write(pve1, "/etc/pve/nodes/pve1/qemu-server/100.conf", "cores: 4\nargs: hunter2\n");
+        nodes.tool("getent", {});
+        const QByteArray script = "fact() { echo \"$1 $2\"; }; holds() { :; }; self=pve1\n"
+                                  "encoded() { shift; \"$@\"; }; BINOME_ROOT=\n"
+            + pveSurvey(specWith(R"("guestId": "100")").value(), pve1);
+        const auto survey
+            = [&] { return nodes.run(pve1, scriptCommand(QString::fromUtf8(script)))->out; };
+        const QByteArray out = survey();
+        QVERIFY2(out.contains("100 args unchecked\nvm 100 next 4 - kvm64\n"), out.constData());
+        QVERIFY(!out.contains("hunter2") && !out.contains("guest-needs-failed"));
+        nodes.tool("perl", "exit 1");
+        QVERIFY(survey().contains("guest-needs-failed yes"));
+    }
+
     void theSurveyListsTheRulesThatMoveGuestsBack()
     {
         FolderNodes nodes;

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/facts/firstof.h"
 #include "core/model/prediction/failuremodel.h"
+#include "core/model/prediction/takeover.h"
 #include "core/stack/pve/moveobstacles.h"
 #include "tests/testmain.h"
 #include "tests/unit/probedpair.h"
 #include "tests/unit/pveguests.h"
+#include "tests/unit/setup/pvesample.h"
 
 #include <QRandomGenerator>
 
@@ -54,6 +56,8 @@ const QList<FitCase> vmFitCases{
     {"net0: virtio=02:00:00:00:00:01,bridge=vmbr0", Fate::Restarts},
     {"net1: virtio=02:00:00:00:00:02,bridge=vmbr1", Fate::StaysDown},
     {"hookscript: local:snippets/gone", Fate::StaysDown},
+    {.lines = "ide2: local:iso/both.iso,media=cdrom", .fate = Fate::Restarts, .preventsMove = true},
+    {"ide3: local:iso/own.iso,media=cdrom", Fate::StaysDown},
 };
 
 const QList<FitCase> containerFitCases{
@@ -106,6 +110,7 @@ public:
         box.write(u"/etc/pve/virtual-guest/cpu-models.conf"_s,
                   "cpu-model: wide\n\tflags +sse4.1;+pcid\n\treported-model Nehalem\n");
         box.write(u"/dev/ttyS0"_s, {});
+        box.write(u"/var/lib/vz/template/iso/both.iso"_s, {});
         box.write(QString::fromLatin1("/etc/pve/" + m_file), guest.lines + '\n');
         m_needs = box.run(u"guest-needs"_s, u"dash"_s).output;
     }
@@ -123,15 +128,10 @@ public:
             pair.dead = pve2;
             pair.nodeStates = {"online", "unknown"};
         }
-        pair.storage += "storage.cfg:nfs: theirs\nstorage.cfg:\tnodes pve2\n";
-        for (const QByteArray &line : m_guest.lines.split('\n'))
-            pair.storage += m_file + ':' + line + '\n';
+        pair.storage += m_storages + guestLines();
         ClusterSnapshot now = withGuest(pair.snapshot(), {200, pve2, m_guest.isContainer});
         now = withOutput(now, pve1, "guest-needs", m_needs);
-        now = withOutput(
-            now, pve2, "guest-needs",
-            "node cpus 32\nnode release 9.0.3\nnode qemu 10.0.2\nnode flags md_clear pcid "
-                + m_flags + '\n');
+        now = withOutput(now, pve2, "guest-needs", m_ownOffer);
         NetInterfaces bridges(2);
         bridges[0].name = u"vmbr0"_s;
         bridges[1].name = u"vmbr1"_s;
@@ -140,10 +140,40 @@ public:
         return now;
     }
 
+    // The same pair, as setup surveys it.
+    ActionPlan setupPlan() const
+    {
+        PveSample::Pair pair("guest");
+        pair.setting("guestId", "200")
+            .fact(pve1, "guest", m_file.constData())
+            .edit("guest-files", {}, guestLines())
+            .edit("storages", {}, m_storages)
+            .fact(pve1, "guest-needs", m_needs.toBase64().constData())
+            .fact(pve2, "guest-needs", m_ownOffer.toBase64().constData())
+            .fact(pve1, "interface", "vmbr0")
+            .fact(pve2, "interface", "vmbr0\nvmbr1")
+            .fact(pve1, "free-memory", "64000000");
+        ActionPlan plan;
+        plan.findings = checkStage(pair.stage("guest"), pair).findings;
+        return plan;
+    }
+
 private:
+    QByteArray guestLines() const
+    {
+        QByteArray lines;
+        for (const QByteArray &line : m_guest.lines.split('\n'))
+            lines += m_file + ':' + line + '\n';
+        return lines;
+    }
+
     const FitCase m_guest;
     const QByteArray m_file;
     const QByteArray m_flags = "aes pclmulqdq pni popcnt sse4_1 sse4_2 ssse3";
+    const QByteArray m_ownOffer
+        = "node cpus 32\nnode release 9.0.3\nnode qemu 10.0.2\nnode flags md_clear pcid " + m_flags
+        + '\n';
+    const QByteArray m_storages = "storage.cfg:nfs: theirs\nstorage.cfg:\tnodes pve2\n";
     QByteArray m_needs;
 };
 
@@ -151,8 +181,31 @@ Fate fateInPlan(const ActionPlan &plan)
 {
     if (plan.blocked())
         return Fate::StaysDown;
-    const auto isDoubt = [](const Finding &finding) { return finding.id.endsWith(u".unchecked"); };
+    const auto isDoubt = [](const Finding &finding) {
+        return logText(finding.text).contains(u"may not start on");
+    };
     return firstOf(plan.findings, isDoubt) ? Fate::Unknown : Fate::Restarts;
+}
+
+// Every plan that migrates VM 200 live, outside HA and under it.
+QList<ActionPlan> liveMigrationPlans(const ClusterSnapshot &plain, const ClusterSnapshot &managed)
+{
+    return {guestPlanOf(VerbKind::Migrate, 200, plain),
+            guestPlanOf(VerbKind::Migrate, 200, managed),
+            nodePlanOf(VerbKind::EmptyNode, pve2, plain),
+            nodePlanOf(VerbKind::EmptyNode, pve2, managed),
+            nodePlanOf(VerbKind::Maintenance, pve2, managed)};
+}
+
+// The texts of the warnings and blockers with such an id.
+QStringList objectionsOf(const ActionPlan &plan, QStringView idEnding)
+{
+    QStringList texts;
+    for (const Finding &finding : plan.findings) {
+        if (finding.id.endsWith(idEnding) && finding.severity > Severity::Note)
+            texts << logText(finding.text);
+    }
+    return texts;
 }
 
 Fate fateInFailover(const ClusterSnapshot &now)
@@ -188,8 +241,9 @@ private slots:
         const ClusterSnapshot plain = pair.snapshot(UnequalPair::Guest::Plain);
         const ClusterSnapshot failed = pair.snapshot(UnequalPair::Guest::OnDeadNode);
         QCOMPARE(word(fateInFailover(managed)), word(guest.fate));
-        for (const ActionPlan &plan : {guestPlanOf(VerbKind::ProtectGuest, 200, plain),
-                                       guestPlanOf(VerbKind::TakeOverGuest, 200, failed)})
+        for (const ActionPlan &plan :
+             {guestPlanOf(VerbKind::ProtectGuest, 200, plain),
+              guestPlanOf(VerbKind::TakeOverGuest, 200, failed), pair.setupPlan()})
             QVERIFY2(fateInPlan(plan) == guest.fate, PvePair::planSummaryText(plan).constData());
         const bool starts = guest.fate != Fate::StaysDown;
         QCOMPARE(findingTextOf(guestPlanOf(VerbKind::ManageGuest, 200, plain), "service.disks")
@@ -210,6 +264,77 @@ private slots:
         if (moved != Fate::StaysDown)
             QVERIFY(
                 permanentMoveObstacleOf(guestsOf(managed).constLast(), pve1, managed).isEmpty());
+    }
+
+    void allLiveMigrationsAgreeOnTheProcessor_data()
+    {
+        QTest::addColumn<QByteArray>("cpu");
+        QTest::addColumn<QString>("peer");
+        for (const char *cpu : {"kvm64", "Westmere", "host"}) {
+            for (const char *peer : {"same", "other model", "other vendor"})
+                QTest::addRow("%s, %s", cpu, peer) << QByteArray(cpu) << QString::fromLatin1(peer);
+        }
+    }
+    void allLiveMigrationsAgreeOnTheProcessor()
+    {
+        QFETCH(const QByteArray, cpu);
+        QFETCH(const QString, peer);
+        const UnequalPair pair({"cpu: " + cpu});
+        const auto snapshot = [&](UnequalPair::Guest guest) {
+            ClusterSnapshot now = pair.snapshot(guest);
+            if (peer != u"same")
+                now.machines[pve1].capacity.value.value().processor = u"Two"_s;
+            if (peer == u"other vendor")
+                now.machines[pve1].hypervisor.value.value().cpuFlags << u"svm"_s;
+            return now;
+        };
+        const ClusterSnapshot managed = snapshot(UnequalPair::Guest::UnderHa);
+        const bool blocks = cpu == "host" && peer != u"same";
+        const bool warns = cpu == "Westmere" && peer == u"other vendor";
+        const QList<ActionPlan> plans
+            = liveMigrationPlans(snapshot(UnequalPair::Guest::Plain), managed);
+        const QStringList objections = objectionsOf(plans.first(), u"migrate.processor");
+        QCOMPARE(objections.size(), blocks || warns ? 1 : 0);
+        for (const ActionPlan &plan : plans) {
+            QCOMPARE(plan.blocked(), blocks);
+            QCOMPARE(objectionsOf(plan, u"migrate.processor"), objections);
+        }
+        QCOMPARE(fateInFailover(managed), Fate::Restarts); // a start takes the new processor
+    }
+
+    void thePredictionAndAllPlansAgreeOnTheMemory_data()
+    {
+        QTest::addColumn<bool>("isContainer");
+        QTest::addColumn<bool>("fits");
+        for (const bool isContainer : {false, true}) {
+            for (const bool fits : {true, false})
+                QTest::addRow("%s that %s", isContainer ? "container" : "VM",
+                              fits ? "fits" : "is too large")
+                    << isContainer << fits;
+        }
+    }
+    void thePredictionAndAllPlansAgreeOnTheMemory()
+    {
+        QFETCH(const bool, isContainer);
+        QFETCH(const bool, fits);
+        const UnequalPair pair(
+            {.lines = fits ? "memory: 62500" : "memory: 62501", .isContainer = isContainer});
+        const ClusterSnapshot plain = pair.snapshot(UnequalPair::Guest::Plain);
+        ClusterSnapshot managed = pair.snapshot(UnequalPair::Guest::UnderHa);
+        const Consequence failover
+            = Takeover(managed, {}).checkMemoryFor(guestsOn(pve2, managed), pve1);
+        QCOMPARE(failover.state == VerdictState::Ok, fits);
+        QList<ActionPlan> plans = liveMigrationPlans(plain, managed);
+        plans << guestPlanOf(VerbKind::Relocate, 200, managed)
+              << guestPlanOf(VerbKind::ProtectGuest, 200, plain) << pair.setupPlan();
+        for (const ActionPlan &plan : std::as_const(plans))
+            QVERIFY2(objectionsOf(plan, u".memory").size() == (fits ? 0 : 1),
+                     PvePair::planSummaryText(plan).constData());
+
+        // Free memory changes all the time, which must not void a confirmation.
+        const ActionPlan shown = nodePlanOf(VerbKind::Maintenance, pve2, managed);
+        managed.machines[pve1].capacity.value.value().freeMemory.value += 4096;
+        QVERIFY(!shown.blocked() && shown.sameAs(nodePlanOf(VerbKind::Maintenance, pve2, managed)));
     }
 
     void theUpdateShutsDownAGuestThatIsTooLargeForThePeer()
