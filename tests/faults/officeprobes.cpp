@@ -36,8 +36,11 @@ std::string grepped(const Lab::Files &files, const std::string &part = {})
 // No event changes this output, so the real script runs once.
 std::string guestNeedsOutput(Office::Host host)
 {
-    static std::map<std::pair<int, std::size_t>, std::string> outputs;
-    std::string &output = outputs[{host.id(), host.shared().guests.size()}];
+    static std::map<std::vector<int>, std::string> outputs;
+    std::vector<int> nodeAndGuests{host.id()};
+    for (const auto &[id, guest] : host.shared().guests)
+        nodeAndGuests.push_back(id);
+    std::string &output = outputs[nodeAndGuests];
     if (!output.empty())
         return output;
     const QTemporaryDir root;

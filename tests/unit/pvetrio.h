@@ -18,13 +18,14 @@ struct QuorumNode {
 
     Core::ClusterSnapshot joinedTo(Core::ClusterSnapshot cluster) const
     {
+        const QList<Core::NodeName> pair = Core::nodesOf(cluster);
         Core::Machine third;
         third.name = thirdNode;
         third.kind = Core::MachineKind::QuorumServer;
         third.contact.state = isOnline ? Core::ContactState::Connected : Core::ContactState::Lost;
         cluster.machines.remove(witness);
         cluster.machines.insert(thirdNode, third);
-        for (const Core::NodeName &name : {pve1, pve2}) {
+        for (const Core::NodeName &name : pair) {
             Core::Machine &node = cluster.machines[name];
             if (!node.corosync.value)
                 continue;

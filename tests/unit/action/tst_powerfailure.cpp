@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/powerfailure.h"
+#include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
-#include "tests/unit/updatedpair.h"
+#include "tests/unit/pvepair.h"
 
 using namespace Core;
 using namespace Testing;
@@ -12,10 +13,14 @@ using namespace std::chrono_literals;
 namespace
 {
 // pve1 goes down when it receives the shutdown command.
-class BatteryPair : public UpdatedPair
+class BatteryPair : public FakeShell
 {
 public:
-    QList<Command> sent;
+    BatteryPair() : FakeShell({}) { }
+
+    PvePair pair;
+    std::function<void()> afterSleep = [] {};
+    QList<Command> commands;
     std::optional<PowerState> bmc;
     int sleepsLeft = 10;
 
@@ -26,7 +31,7 @@ public:
     }
     Expected<CommandOutput> run(const NodeName &on, const Command &command) override
     {
-        sent << command;
+        commands << command;
         pair.dead = on;
         return CommandOutput{.exitCode = 0};
     }
@@ -75,7 +80,7 @@ public:
         QFile::link(u"bin"_s, root() + u"/sbin"_s);
         BatteryPair console;
         static_cast<void>(console.shutDownPve1(PowerDeadline(1h)));
-        write(script, console.sent.value(0).input);
+        write(script, console.commands.value(0).input);
     }
 
     int call(const QString &words, const QString &file = script) const
@@ -117,7 +122,7 @@ private slots:
                 cluster.pair.dead = {};
         };
         QVERIFY(!cluster.shutDownPve1(PowerDeadline(1h))); // the node could restart again
-        QCOMPARE(cluster.sent.size(), 2);
+        QCOMPARE(cluster.commands.size(), 2);
     }
 
     void anUnreachableNodeIsNotAssumedOff()

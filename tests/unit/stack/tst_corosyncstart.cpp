@@ -3,10 +3,11 @@
 #include "core/action/verbs/endstatecheck.h"
 #include "core/base/nodescript.h"
 #include "core/stack/corosync/corosyncstart.h"
+#include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
+#include "tests/unit/pvepair.h"
 #include "tests/unit/slowclock.h"
-#include "tests/unit/updatedpair.h"
 
 using namespace Core;
 using namespace Testing;
@@ -28,10 +29,10 @@ QByteArray runOnStubNode(const Box &node, const Command &command)
 }
 
 // pve2 has booted without its QDevice daemon.
-class BootedPair : public UpdatedPair
+class BootedPair : public FakeShell
 {
 public:
-    BootedPair() { pair.registered[1] = false; }
+    BootedPair() : FakeShell({}) { pair.registered[1] = false; }
 
     Expected<void> rejoin()
     {
@@ -49,10 +50,12 @@ public:
     SnapshotPtr freshSnapshot() override
     {
         if (!m_snapshot)
-            m_snapshot = UpdatedPair::freshSnapshot();
+            m_snapshot = std::make_shared<const ClusterSnapshot>(pair.snapshot());
         return m_snapshot;
     }
+    bool sleepFor(std::chrono::milliseconds) override { return true; }
 
+    PvePair pair;
     int starts = 0;
     int refusals = 0;
     bool daemonWorks = true;

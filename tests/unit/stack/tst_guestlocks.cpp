@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/steps/steps.h"
 #include "core/stack/pve/guestlocks.h"
+#include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/pveguests.h"
 #include "tests/unit/pveworkday.h"
-#include "tests/unit/updatedpair.h"
 #include "tests/unit/zfspair.h"
 
 using namespace Core;
@@ -17,16 +17,24 @@ namespace
 enum class Lock : quint8 { None, Replication, Backup, Leftover };
 
 // VM 101 stays locked for a number of polls.
-class LockedPair : public UpdatedPair
+class LockedPair : public FakeShell
 {
 public:
-    explicit LockedPair(Lock lock, int polls = 3) : m_polls(polls), m_locked(snapshotWith(lock)) { }
+    explicit LockedPair(Lock lock, int polls = 3)
+        : FakeShell({}), m_polls(polls), m_locked(snapshotWith(lock))
+    {
+    }
     SnapshotPtr freshSnapshot() override
     {
         return m_polls > 0 ? m_locked : snapshotWith(Lock::None);
     }
     bool sleepFor(std::chrono::milliseconds) override { return --m_polls > -100; }
     void reportProgress(const StepProgress &step) override { progress << logText(step.text); }
+    QString errorOf(const ActionPlan &plan)
+    {
+        const FakeRun result = runPlan(plan, *this);
+        return result.error ? logText(result.error->what) : QString();
+    }
     bool isLocked() const { return m_polls > 0; }
 
     QStringList progress;
@@ -78,7 +86,7 @@ private slots:
     void theWaitHasALimit()
     {
         LockedPair cluster(Lock::Backup, 4000);
-        QVERIFY(cluster.runUpdatePlan(planVerb(migration, *cluster.freshSnapshot()))
+        QVERIFY(cluster.errorOf(planVerb(migration, *cluster.freshSnapshot()))
                     .endsWith(u"Try again when it has ended"));
     }
 
@@ -108,9 +116,9 @@ private slots:
             LockedPair cluster(Lock::None);
             output = QString::fromLatin1(text);
             attempts = 0;
-            QCOMPARE(cluster.runUpdatePlan(
-                         planWithLockWaits(failing, migration, *cluster.freshSnapshot())),
-                     u"failed"_s);
+            QCOMPARE(
+                cluster.errorOf(planWithLockWaits(failing, migration, *cluster.freshSnapshot())),
+                u"failed"_s);
             QCOMPARE(attempts, expected);
         }
     }

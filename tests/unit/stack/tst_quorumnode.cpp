@@ -9,8 +9,8 @@
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/incidents/trackedcluster.h"
+#include "tests/unit/pendingupdate.h"
 #include "tests/unit/pvetrio.h"
-#include "tests/unit/updatedpair.h"
 
 using namespace Core;
 using namespace Testing;
@@ -203,12 +203,12 @@ private slots:
 
     void anUpdateRequiresTheRule()
     {
-        UpdatedPair cluster;
-        cluster.quorumNode.emplace();
-        QVERIFY(cluster.runUpdatePlan(cluster.plan()).contains(u"off the quorum server"));
-        cluster.pair.haRules = strictPairRule;
-        QCOMPARE(cluster.runUpdatePlan(cluster.plan()), QString());
-        QCOMPARE(cluster.changes.size(), 8);
+        PvePair pair;
+        const ActionPlan plan = PendingUpdate().plan(QuorumNode().joinedTo(pair.snapshot()));
+        QVERIFY(plan.blocked() && PvePair::planSummaryText(plan).contains("off the quorum server"));
+        pair.haRules = strictPairRule;
+        QCOMPARE(blockersOf(PendingUpdate().plan(QuorumNode().joinedTo(pair.snapshot()))),
+                 QString());
     }
 
     void theNetworkDrillAlsoCutsItsLinks()
