@@ -25,6 +25,7 @@ private slots:
     void killingTheSupervisorEndsAllProcesses();
     void theMarkerOfTheFolderIsRemovedLast();
     void aStartThatFailsLeavesNothing();
+    void ofTwoSimultaneousStartsOneFindsTheOtherRunning();
     void aStartThatFailsHalfWayLeavesNothing();
     void twoLabsRunConcurrently();
     void commandsRunOverSsh();
@@ -128,6 +129,24 @@ void TstLive::theMarkerOfTheFolderIsRemovedLast()
     }
     QVERIFY(removed.size() > 1);
     QCOMPARE(removed.last(), "running");
+}
+
+void TstLive::ofTwoSimultaneousStartsOneFindsTheOtherRunning()
+{
+    LiveLab lab;
+    QProcess starts[2];
+    for (QProcess &start : starts)
+        start.start(Testing::program("binome-lab"),
+                    {QStringLiteral("up"), QStringLiteral("--dir"), lab.folder()});
+    QByteArray errors;
+    for (QProcess &start : starts) {
+        QVERIFY(start.waitForFinished(120'000));
+        errors += start.readAllStandardError();
+    }
+    QVERIFY2(starts[0].exitCode() + starts[1].exitCode() == 1 && errors.contains("already runs"),
+             errors.constData());
+    QCOMPARE(lab.run({QStringLiteral("status")}), 0);
+    QVERIFY(!QFile::exists(lab.folder() + QStringLiteral(".starting")));
 }
 
 void TstLive::aStartThatFailsLeavesNothing()

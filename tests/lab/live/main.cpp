@@ -4,6 +4,7 @@
 #include "common/wire.h"
 #include "labhelp.h"
 #include "scenarioverbs.h"
+#include "startlock.h"
 #include "supervisor.h"
 
 #include <fcntl.h>
@@ -209,7 +210,7 @@ void report(const LabCommandLine &line)
         std::printf("profile %s/profile.json\n", line.folder.c_str());
 }
 
-[[noreturn]] void becomeSupervisor(const LabCommandLine &line, int ready)
+[[noreturn]] void becomeSupervisor(const LabCommandLine &line, int ready, StartLock &starting)
 {
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
     ::prctl(PR_SET_NAME, "binome-lab");
@@ -220,6 +221,8 @@ void report(const LabCommandLine &line)
     const std::string message = supervisor->start().value_or(std::string());
     if (!message.empty())
         supervisor.reset(); // clean up before reporting the failure
+    if (line.foreground) // otherwise the parent holds it
+        starting.release();
     if (::write(ready, message.data(), message.size()) >= 0)
         ::close(ready);
     if (supervisor)
@@ -245,6 +248,7 @@ int up(const LabCommandLine &line)
 {
     if (line.office && line.bare)
         return fail("--bare is only for Proxmox VE 3; leave out --bare or --office");
+    StartLock starting(line.folder);
     if (isLabRunning(line.folder))
         return fail("a laboratory already runs in " + line.folder);
     if (isForeignFolder(line.folder))
@@ -262,7 +266,7 @@ int up(const LabCommandLine &line)
         reader.reset();
         if (!line.foreground)
             detach(writer.get());
-        becomeSupervisor(line, writer.release());
+        becomeSupervisor(line, writer.release(), starting);
     }
     writer.reset();
     std::string message;
