@@ -5,6 +5,8 @@
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
 
+#include <QRegularExpression>
+
 using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
@@ -54,6 +56,28 @@ private slots:
         QCOMPARE(probeOf(u"zfs-replicas"_s)->channel, ProbeChannel::Heavy);
     }
 
+    void noProbeAtAllRunsZfsOnASuspendedPool()
+    {
+        const Box box;
+        for (const QString &tool : {u"zpool"_s, u"zfs"_s})
+            box.command(tool, "echo \"${0##*/} $*\" >>\"${0%/*}/calls\"");
+        box.write(u"/sys/module/zfs/version"_s, {});
+        box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "SUSPENDED\n");
+        box.write(u"/etc/pve/replication.cfg"_s, "local: 100-0\n");
+        box.write(u"/etc/pve/storage.cfg"_s, "zfspool: tank\n\tpool tank\n");
+        static const QRegularExpression zfsTool(uR"(\b(zfs|zpool)\b)"_s);
+        QStringList probes;
+        for (const Probe &probe : probesUnder({})) {
+            if (QString::fromUtf8(probe.script).contains(zfsTool))
+                probes << probe.id.text();
+        }
+        QVERIFY(probes.contains(u"zfs-status") && probes.contains(u"host-settings"));
+        for (const QString &probe : std::as_const(probes)) {
+            QVERIFY2(box.run(probe, u"dash"_s).exitCode >= 0, qPrintable(probe));
+            QVERIFY2(!QFile::exists(box.root() + u"/bin/calls"_s), qPrintable(probe));
+        }
+    }
+
     void anOlderKernelNeedsZpool_data() { addShells(); }
     void anOlderKernelNeedsZpool()
     {
@@ -97,6 +121,9 @@ private slots:
                  "volumes\t2000\nstorage\ttank/wiped\nunavailable\tusb\nguest\t1\towner\n"
                  "guest\t2\tmigrated\nguest\t3\tunsynced\nguest\t4\tmoving\nlisted\t1\t0\n");
         box.command(u"zfs"_s, "exit 1");
+        QVERIFY(!zfsFactIn<ZfsReplicas>(box, probe, shell));
+        // Other columns than requested prove neither a replica nor an empty pool.
+        box.command(u"zfs"_s, "printf 'tank\\t100\\t800\\n'");
         QVERIFY(!zfsFactIn<ZfsReplicas>(box, probe, shell));
     }
 
