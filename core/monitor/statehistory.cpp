@@ -5,6 +5,7 @@
 #include "core/monitor/subjectstates.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace Core
 {
@@ -19,11 +20,16 @@ int laneOrder(const Subject &subject)
 QList<LaneChange> backdateLoss(Lane &lane, const QDateTime &lastContact)
 {
     QList<LaneChange> changes;
-    for (auto span = lane.spans.rbegin(); span != lane.spans.rend(); ++span) {
-        if (span->from < lastContact || span->tone == Tone::Ok || span->tone == Tone::Bad)
-            break;
+    auto span = lane.spans.rbegin();
+    for (; span != lane.spans.rend() && span->from >= lastContact; ++span) {
+        if (span->tone != Tone::Unknown && span->tone != Tone::Warning)
+            return changes;
         span->tone = Tone::Bad;
         changes << LaneChange{lane.subject, lane.title, *span};
+    }
+    if (!changes.isEmpty() && span != lane.spans.rend()) {
+        std::prev(span)->from = lastContact;
+        changes << LaneChange{lane.subject, lane.title, *std::prev(span)};
     }
     return changes;
 }
@@ -83,15 +89,21 @@ void StateHistory::record(const ClusterView &view, const QDateTime &at)
 {
     forgetRenamed(view);
     const SubjectStates states(view);
+    const auto backdate = [this](const Subject &subject, const QDateTime &lastContact) {
+        if (const auto lane = find(subject); lane != m_lanes.end() && lastContact.isValid()) {
+            const QList<LaneChange> changes = backdateLoss(*lane, lastContact);
+            m_changes << changes;
+            m_revision += quint64(changes.size());
+        }
+    };
+    QDateTime lostAt;
     for (const Machine &machine : view.snapshot->machines) {
         if (machine.kind != MachineKind::Node)
             continue;
         const Subject subject = machineSubject(machine.name);
         if (const Problem *loss = states.lossOf(machine); loss && loss->since) {
-            const QList<LaneChange> changes
-                = backdateLoss(laneOf(subject, subject.id), loss->since->at);
-            m_changes << changes;
-            m_revision += quint64(changes.size());
+            lostAt = loss->since->at;
+            backdate(subject, lostAt);
         }
         note(subject, subject.id, states.toneOfMachine(machine), at);
     }
@@ -101,6 +113,8 @@ void StateHistory::record(const ClusterView &view, const QDateTime &at)
     for (const GuestView &guest : view.guests) {
         const Subject subject = guestSubject(guest.id);
         const Tone tone = states.toneOfGuest(guest);
+        if (states.isDownWithNode(guest))
+            backdate(subject, lostAt);
         if (guest.highlyAvailable || tone != Tone::Neutral || find(subject) != m_lanes.end())
             note(subject, shortGuestName(guest.id, guest.name), tone, at);
     }

@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/poolhealth.h"
+#include "core/stack/pve/haoverview.h"
 #include "gui/base/words.h"
 
 #include <QCoreApplication>
@@ -62,19 +63,17 @@ void setPower(CardFacts &facts, const QList<Core::PowerState> &states)
     }
 }
 
-// The LRM of Proxmox VE holds the watchdog open while it has its lock.
-QString watchdogText(const Core::Machine &node)
+QString watchdogText(const Core::Machine &node, const Core::ClusterSnapshot &snapshot)
 {
     if (const Core::SbdStatus *sbd = Core::freshFact(node, node.sbd); sbd && sbd->isRunning)
         return FooterText::tr("SBD running");
-    const Core::PveHaStatus *ha = Core::freshFact(node, node.pveHa);
-    const Core::PveLrm *lrm
-        = ha ? Core::firstWith(ha->lrms, &Core::PveLrm::node, node.name) : nullptr;
-    if (!lrm || !ha->stoppedUnits.isEmpty() || lrm->mode == u"disarm")
+    if (!Core::isMachineReachable(node))
         return {};
-    if (lrm->state == u"active")
-        return FooterText::tr("Watchdog armed");
-    return lrm->state == u"wait_for_agent_lock" ? FooterText::tr("Watchdog idle") : QString();
+    const Core::HaOverview overview = Core::haOverviewOf(snapshot);
+    const auto *ha = Core::firstWith(overview.nodes, &Core::HaNodeOverview::name, node.name);
+    if (!ha || !ha->watchdogArmed)
+        return {};
+    return *ha->watchdogArmed ? FooterText::tr("Watchdog armed") : FooterText::tr("Watchdog idle");
 }
 
 QList<ChipFacts> poolChips(const Core::NodeName &node, const Core::ClusterSnapshot &snapshot)
@@ -108,7 +107,7 @@ void fillCardFooter(CardFacts &facts, const Core::Machine &machine,
         setPower(facts, currentPowerStates(machine, snapshot, source));
     if (machine.kind != Core::MachineKind::Node)
         return;
-    facts.watchdog = watchdogText(machine);
+    facts.watchdog = watchdogText(machine, snapshot);
     facts.pools = poolChips(machine.name, snapshot);
 }
 } // namespace Gui

@@ -131,10 +131,10 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
     if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
         facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
+    facts.facts << guestFailureFacts(guest, view, source.now());
     if (const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id)))
         facts.facts << Fact{GuestText::tr("Problem"), Core::rendered(problem->title), facts.tone};
-    facts.facts << guestFailureFacts(guest, view, source.now())
-                << guestLoadAndReplicaFacts(guest, *view.snapshot)
+    facts.facts << guestLoadAndReplicaFacts(guest, *view.snapshot)
                 << Fact{GuestText::tr("Usual node"),
                         view.homes.value(guest.id, {guest.home, {}, {}}).node.text()}
                 << guestServiceFacts(guest, view) << proxmoxGuestFacts(guest, view);

@@ -134,9 +134,11 @@ QList<LinkFacts> replicaLinks(const ClusterView &view)
         link.a = source;
         link.b = target;
         link.flow = Flow::FromA;
-        describeReplicas(link, guests,
-                         oldestReplicaAge(Core::machineOf(*view.snapshot, source), guests),
-                         view.health.problems);
+        // The source's record of its last run proves nothing about a target that is out of sight.
+        const QString age = Core::isMachineReachable(Core::machineOf(*view.snapshot, target))
+            ? oldestReplicaAge(Core::machineOf(*view.snapshot, source), guests)
+            : QString();
+        describeReplicas(link, guests, age, view.health.problems);
         link.label = (flow == Flow::FromA ? QStringLiteral("%1 →") : QStringLiteral("← %1"))
                          .arg(link.label);
         links << link;

@@ -76,6 +76,8 @@ int Timeline::importance(const Lane &lane) const
         if (!ended)
             worst = worse(worst, lane.spans[i].tone);
     }
+    if (worst == Tone::Bad && lane.subject.kind == SubjectKind::Machine)
+        return 4; // it explains the lanes of its guests
     if (worst == Tone::Bad)
         return lane.subject.kind == SubjectKind::Guest ? 3 : 2;
     return worst == Tone::Warning ? 1 : 0;
@@ -85,7 +87,7 @@ QList<Lane> Timeline::visibleLanes() const
 {
     QList<Lane> lanes = m_history ? m_history->lanes() : QList<Lane>();
     const auto room = std::max<qsizetype>(1, qsizetype(axis().height() / narrowestStep));
-    for (const int dropped : {0, 1, 2, 3}) {
+    for (const int dropped : {0, 1, 2, 3, 4}) {
         for (qsizetype i = lanes.size() - 1; i >= 0 && lanes.size() > room; --i) {
             if (importance(lanes[i]) == dropped)
                 lanes.removeAt(i);

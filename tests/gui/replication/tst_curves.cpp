@@ -3,6 +3,7 @@
 #include "gui/base/svgdrawing.h"
 #include "gui/replication/curveaxis.h"
 #include "gui/replication/curveexport.h"
+#include "gui/replication/curvegaps.h"
 #include "gui/replication/curvelegend.h"
 #include "gui/replication/curvemarks.h"
 #include "gui/replication/curvepanel.h"
@@ -424,5 +425,4 @@ private slots:
 };
 
 BINOME_TEST(TstCurves)
-#include "gui/replication/curvegaps.h"
 #include "tst_curves.moc"

@@ -169,7 +169,7 @@ private slots:
         screen.source.publish(
             withSilentNodes(withUnprotectedGuest(pair.snapshot()), {Testing::pve2}, lastContact));
         QCOMPARE(Core::rendered(screen.source.monitor().view().health.service.headline),
-                 u"2 guests down"_s);
+                 u"2 guest(s) down"_s);
         const CardFacts card = screen.card(Testing::pve2);
         QCOMPARE(card.tone, Tone::Bad);
         QCOMPARE(card.word, u"Lost"_s);
@@ -230,7 +230,7 @@ private slots:
         QCOMPARE(screen.labels(ClusterNetwork, Tone::Ok),
                  (QStringList{u"Cluster link 0 up"_s, u"Cluster link 1 up"_s}));
         QCOMPARE(screen.labels(Replication, Tone::Ok).join(u'|').simplified(),
-                 u"← 1 replica, 5 min old"_s);
+                 u"← 1 replica(s), 5 min old"_s);
         QCOMPARE(screen.card(Testing::pve1).watchdog, u"Watchdog armed"_s);
         QCOMPARE(screen.card(Testing::pve1).pools.value(0).tone, Tone::Ok);
 
@@ -243,7 +243,7 @@ private slots:
         QCOMPARE(screen.labels(ClusterNetwork, Tone::Warning),
                  QStringList{u"Cluster link 1 down"_s});
         QCOMPARE(screen.labels(Replication, Tone::Warning),
-                 QStringList{u"← 1 of 1 replica at risk"_s});
+                 QStringList{u"← 1 of 1 replica(s) at risk"_s});
         QCOMPARE(screen.card(Testing::pve1).tone, Tone::Warning);
         QCOMPARE(screen.card(Testing::pve1).pools.value(0).brief, u"Degraded"_s);
         QCOMPARE(screen.card(Testing::pve2).chips.value(0).tone, Tone::Warning);

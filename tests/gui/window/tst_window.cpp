@@ -57,7 +57,7 @@ private slots:
         Desk desk(SampleCluster::healthy());
         desk.source.publish(SampleCluster::silentNode2());
         const CardFacts &facts = desk.node(2)->facts();
-        QCOMPARE(facts.tone, Tone::Warning); // as the banner, until the cluster drops the node
+        QCOMPARE(facts.tone, Tone::Unknown);
         QVERIFY(facts.stale);
         QVERIFY2(facts.lines.first().startsWith(QStringLiteral("Last seen")),
                  qPrintable(facts.lines.first()));
