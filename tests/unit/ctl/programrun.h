@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/wholefile.h"
 #include "core/config/profilefile.h"
-#include "core/config/safefile.h"
 #include "core/ctl/commandtable.h"
 
 #include <QDir>
