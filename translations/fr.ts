@@ -22516,7 +22516,7 @@
     </message>
     <message>
         <source>%1 does not have enough free memory for %2. Stop a guest on that node first</source>
-        <translation>Mémoire libre insuffisante sur %1 pour %2. Arrêtez d’abord un invité sur ce nœud</translation>
+        <translation>Mémoire libre insuffisante sur %1 pour %2. Arrêtez d’abord une VM sur ce nœud</translation>
     </message>
 </context>
 <context>

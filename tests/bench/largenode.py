@@ -212,25 +212,22 @@ def write_profile(folder, nodes):
     return folder / "large.json"
 
 
-def keep_running(nodes, seconds, is_finished=lambda: False):
+def keep_running(nodes, seconds):
     end = time.monotonic() + seconds
-    while time.monotonic() < end and not is_finished():
+    while time.monotonic() < end:
         time.sleep(min(5, max(0, end - time.monotonic())))
         for node in nodes:
             node.update()
 
 
-def check_replicas_are_read(command, nodes, folder, environment):
+def check_replicas_are_read(console, output):
     """A console that cannot read the nodes would cost nothing."""
-    for _ in range(3):  # on a busy machine, the command may stop waiting for the first listing
-        with open(folder / "status.json", "w") as output:
-            status = subprocess.Popen([*command, "--json"], stdout=output, env=environment)
-            keep_running(nodes, 120, lambda: status.poll() is not None)
-            stop(status)
-        overview = json.loads((folder / "status.json").read_text())
-        if len(overview["vms"]) == len(GUESTS) and overview["verdicts"]["data"]["verdict"] == "ok":
-            return
-    sys.exit(f"The console sees {len(overview['vms'])} guests and this Data verdict: {overview['verdicts']['data']}")
+    lines = output.read_text().split("\n")[:-1]  # the last one may be incomplete
+    if console.poll() is not None or not lines:
+        sys.exit("The console has ended, or has printed nothing")
+    overview = json.loads(lines[-1])
+    if len(overview["vms"]) != len(GUESTS) or overview["verdicts"]["data"]["verdict"] != "ok":
+        sys.exit(f"The console sees {len(overview['vms'])} guests and this Data verdict: {overview['verdicts']['data']}")
 
 
 def main():
@@ -245,16 +242,14 @@ def main():
         for key in ("host", "user"):
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder / key], check=True)
         nodes = [Node(name, folder, cleanup) for name in NODES]
-        command = [options.programs / "binomectl", "status", write_profile(folder, nodes)]
-        environment = dict(os.environ, BINOME_DATA=str(folder / "data"))
-        check_replicas_are_read(command, nodes, folder, environment)
-        console = subprocess.Popen([*command, "--watch"], stdout=subprocess.DEVNULL, env=environment)
+        output = folder / "status.jsonl"
+        console = subprocess.Popen([options.programs / "binomectl", "status", write_profile(folder, nodes), "--watch"],
+                                   stdout=cleanup.enter_context(open(output, "w")), env=dict(os.environ, BINOME_DATA=str(folder / "data")))
         cleanup.callback(stop, console)
         keep_running(nodes, WARM_UP_SECONDS)
+        check_replicas_are_read(console, output)
         before = [node.costs() for node in nodes]
         keep_running(nodes, options.seconds)
-        if console.poll() is not None:
-            sys.exit("The console has ended")
         for node, start in zip(nodes, before):
             probes, zfs, listings = (end - began for end, began in zip(node.costs(), start))
             # A listing is rare, and a busy machine lengthens its pause. It counts at least at the shortest pause.
@@ -262,7 +257,8 @@ def main():
             total = 100 * (probes + zfs) / options.seconds
             print(f"{node.name}: sshd and probes {100 * probes / options.seconds:.2f} %, ZFS {100 * zfs / options.seconds:.2f} % "
                   f"(modelled; listings: {listings}), total {total:.2f} % of a core  "
-                  f"(target: < {TARGET_PERCENT} %, {'met' if total < TARGET_PERCENT else 'MISSED'})")
+                  f"(target: < {TARGET_PERCENT} %, {'met' if total < TARGET_PERCENT else 'MISSED'})", flush=True)
+        check_replicas_are_read(console, output)
 
 
 if __name__ == "__main__":

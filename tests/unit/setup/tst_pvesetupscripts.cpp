@@ -148,7 +148,7 @@ private slots:
         nodes.write(pve1, "/etc/pve/nodes/pve1/qemu-server/100.conf", "cores: 4\nargs: hunter2\n");
         nodes.tool("getent", {});
         const QByteArray script = "fact() { echo \"$1 $2\"; }; holds() { :; }; self=pve1\n"
-                                  "encoded() { shift; \"$@\"; }; BINOME_ROOT=\n"
+                                  "encoded() { shift; \"$@\"; }; BINOME_ROOT=$ROOT\n"
             + pveSurvey(specWith(R"("guestId": "100")").value(), pve1);
         const auto survey
             = [&] { return nodes.run(pve1, scriptCommand(QString::fromUtf8(script)))->out; };
