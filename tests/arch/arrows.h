@@ -49,7 +49,9 @@ inline const QList<Arrow> arrows{
     {u"core/stack/pacemaker"_s, {u"core/stack/corosync"_s}},
     {u"core/stack/pve"_s, {u"core/stack/corosync"_s}},
     // The stack interface and the list of stacks.
-    {u"core/stack"_s, {u"core/stack/pacemaker"_s, u"core/stack/pve"_s, u"core/stack/pve3"_s}},
+    {u"core/stack"_s,
+     {u"core/stack/pacemaker"_s, u"core/stack/pve"_s, u"core/stack/pve3"_s,
+      u"core/action/splitbrain/abandonrepair.h"_s}},
     // The layers above do not distinguish between stacks.
     {u"core/collect"_s,
      {u"core/stack/stacks.h"_s, u"core/provider"_s, u"core/transport"_s, u"core/bmc"_s,
