@@ -8,7 +8,6 @@
 #include "core/action/node/resyncstep.h"
 #include "core/action/node/secondfaults.h"
 #include "core/action/steps/guestplan.h"
-#include "core/model/health/guestoutages.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/failuremodel.h"
@@ -179,11 +178,7 @@ Expected<void> checkFailoverComplete(const Test &test, const ClusterSnapshot &no
     if (const Expected<void> fenced = test.method.isFenced(now); !fenced)
         return fenced;
     for (const GuestFate &guest : test.drill->prediction().guests) {
-        if (guest.to != test.survivor)
-            continue;
-        // After a failed start, Pacemaker lists the resource on the node until it has stopped it.
-        const GuestView view = guestWithId(guest.id, now).value_or(GuestView());
-        if (!view.hosts.contains(test.survivor) || !isInService(view))
+        if (guest.to == test.survivor && !hasStartedOn(test.survivor, guest.id, now))
             return conditionNotMetError(Message::tr("Guest %1 is not running on %2 yet",
                                                     {guest.name, test.survivor.text()}));
     }

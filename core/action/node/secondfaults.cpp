@@ -5,6 +5,7 @@
 #include "core/action/steps/forwardingshell.h"
 #include "core/action/steps/steps.h"
 #include "core/action/verbs/endstate.h"
+#include "core/model/health/guestoutages.h"
 #include "core/model/prediction/clusterkind.h"
 
 #include <QSet>
@@ -96,6 +97,12 @@ void reportSecondFaults(ActionPlan &drill)
     const auto watch = std::make_shared<FaultWatch>(drill);
     for (Step &step : drill.steps)
         adaptShellOf<FaultWatchingShell>(step, watch);
+}
+
+bool hasStartedOn(const NodeName &node, int guest, const ClusterSnapshot &now)
+{
+    const std::optional<GuestView> view = guestWithId(guest, now);
+    return view && view->hosts.contains(node) && isInService(*view);
 }
 
 Expected<void> checkNoStartHasFailed(const Prediction &prediction, const NodeName &survivor,

@@ -13,4 +13,6 @@ void reportSecondFaults(ActionPlan &drill);
 // Fails if the HA manager has given up starting a guest that was predicted to fail over.
 Expected<void> checkNoStartHasFailed(const Prediction &prediction, const NodeName &survivor,
                                      const ClusterSnapshot &now);
+// False after a failed start, although Pacemaker lists the resource there until it has stopped it.
+bool hasStartedOn(const NodeName &node, int guest, const ClusterSnapshot &now);
 } // namespace Core
