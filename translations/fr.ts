@@ -22443,8 +22443,8 @@
         <translation>Laissez les deux nœuds en marche jusqu’à la fin de la resynchronisation. Si elle se bloque, vérifiez le lien de réplication</translation>
     </message>
     <message>
-        <source>Disconnect the resource, then connect it. DRBD then resyncs the blocks that differ</source>
-        <translation>Déconnectez la ressource, puis reconnectez-la. DRBD resynchronise alors les blocs qui diffèrent</translation>
+        <source>Run “Resync differing blocks” from the menu of the resource. With two Primaries, disconnecting it by hand causes a split brain</source>
+        <translation>Lancez «&#xa0;Resynchroniser les blocs différents&#xa0;» depuis le menu de la ressource. En double primaire, une déconnexion manuelle provoque un split-brain</translation>
     </message>
     <message>
         <source>Find the job with “pvesr list”, then run “pvesr enable JOB”</source>

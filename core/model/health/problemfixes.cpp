@@ -167,7 +167,8 @@ constexpr std::array manualFixes{
         "replication.outOfSync"_L1,
         QT_TRANSLATE_NOOP(
             "Core",
-            "Disconnect the resource, then connect it. DRBD then resyncs the blocks that differ")},
+            "Run “Resync differing blocks” from the menu of the resource. With two Primaries, "
+            "disconnecting it by hand causes a split brain")},
     ManualFix{
         "replica.disabled"_L1,
         QT_TRANSLATE_NOOP("Core", "Find the job with “pvesr list”, then run “pvesr enable JOB”")},
