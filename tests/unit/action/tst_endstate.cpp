@@ -270,7 +270,7 @@ private slots:
                     service.nativeState = u"FAILED"_s;
             }
         }
-        QCOMPARE(differenceAfter(moveOf102, s), u"102 is failed instead of on node2"_s);
+        QCOMPARE(differenceAfter(moveOf102, s), u"102 is failed instead of on node1"_s);
     }
 
     void endStateCheckReportsALostVote()

@@ -215,6 +215,8 @@ private slots:
     {
         IncidentRecord incident = IncidentSample::nodeFailure(night);
         QVERIFY(!markdownOf(incident).contains(u"outside HA"));
+        incident.outages[0].guest = u"102"_s;
+        incident.guestNames.insert(u"102"_s, u"files"_s);
         incident.before.guests = {{.name = u"102 files"_s, .isOutsideHa = true},
                                   {.name = u"1020 spared"_s, .isOutsideHa = true}};
         incident.before = topologyFromJson(topologyToJson(incident.before));
