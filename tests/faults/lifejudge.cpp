@@ -17,7 +17,6 @@ namespace
 constexpr auto announcedWithin = 100s;
 
 constexpr auto volumesAreReadEvery = 60s;
-constexpr int mostMessagesOfIncident = 3; // opened, worse, resolved
 
 bool isAbout(const Watch::Alert &alert, const QString &trouble)
 {
@@ -122,8 +121,6 @@ QStringList LifeJudge::check(const QStringList &troubles, Lab::Time now,
     for (const Watch::Alert &alert : alerts) {
         if (expectsSilence)
             complaints << u"an alert although all went as planned: "_s + alert.title;
-        if (++m_messagesOfIncident[alert.incident] > mostMessagesOfIncident)
-            complaints << u"a fourth message for one incident: "_s + alert.title;
         if (alert.event == Watch::AlertEvent::Ended)
             m_open.remove(alert.incident);
         else

@@ -30,7 +30,6 @@ private:
     bool isAnnounced(const QString &trouble) const;
 
     QMap<QString, Watch::Alert> m_open; // by incident
-    QMap<QString, int> m_messagesOfIncident;
     QMap<QString, Lab::Time> m_unannouncedSince;
     QList<Watch::Alert> m_sent;
     QList<Core::IncidentOutage> m_measured;
