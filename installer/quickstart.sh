@@ -7,7 +7,8 @@
 #       --optimized                    build faster programs, which takes much longer
 #       --tour                         save a screenshot of every page instead, in build/tour
 #   installer/quickstart.sh test       build, and run the short tests, which need no root
-#       --all                          also run the long tests, and those on real Pacemaker and DRBD
+#       --long                         also run the long tests, and each family of actions live, on real Pacemaker and DRBD too
+#       --all                          also run the remaining live cases, which doubles the time
 #       --sanitized                    use the address and undefined-behaviour sanitizers, as CI does
 #   installer/quickstart.sh configure  only configure the build for the tests
 #   installer/quickstart.sh build      only build the tests; --short builds only the short ones
@@ -168,11 +169,12 @@ run()
 test_steps()
 {
     local last=$1 preset=test purposes=(build run test) option cmake_options=() status=0 target=all selection=()
-    [ "$last" != test ] || target=short_tests
+    [ "$last" != test ] || target=short_tests selection=(--short)
     for option in "${@:2}"; do
         case $option in
-        --all) target=all ;;
-        --short) target=short_tests ;;
+        --all) target=all selection=() ;;
+        --long) target=all selection=(--long) ;;
+        --short) target=short_tests selection=(--short) ;;
         --sanitized) preset=asan purposes+=(sanitize) ;;
         *) cmake_options+=("$option") ;;
         esac
@@ -184,7 +186,6 @@ test_steps()
     build "$preset" --target "$target"
     allow_sshd
     [ "$last" != build ] || return 0
-    [ "$target" = all ] || selection=(--short)
     begin "running the tests"
     tests/run.sh "$preset" "${selection[@]}" || status=$?
     [ "$status" != 0 ] || return 0

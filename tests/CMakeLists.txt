@@ -24,6 +24,7 @@ endif()
 
 # tests/run.sh gives ctest six slots per processor. The more CPU a test uses, the more slots it takes.
 # Three CPU-bound tests share two processors, because each of them also waits at times.
+# So do three tests on the training cluster: a fourth would only make all of them poll for longer.
 set(slots_computing 4)
 set(slots_live 3)
 set(slots_waiting 2)
@@ -44,8 +45,9 @@ add_custom_target(short_tests)
 # WAITS: the classes mostly wait for daemons and timers, and use little CPU.
 # LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real cluster.
 # LONG: the classes that take more than about 20 seconds. The short tier leaves out these and the live tests.
+# EXTENDED: live classes whose family of actions has another live case. `tests/run.sh --long`, and so CI, leaves them out.
 function(binome_test_folder folder)
-    cmake_parse_arguments(arg "WAITS" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;ENVIRONMENT;LABELS;LONG;POSIX_ONLY" ${ARGN})
+    cmake_parse_arguments(arg "WAITS" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;ENVIRONMENT;LABELS;LONG;EXTENDED;POSIX_ONLY" ${ARGN})
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tst_*.cpp)
     if(WIN32 AND arg_POSIX_ONLY)
         list(JOIN arg_POSIX_ONLY "|" names)
@@ -78,9 +80,7 @@ function(binome_test_folder folder)
         set(arg_LABELS ${folder})
     endif()
     set(slots ${slots_computing})
-    if("live" IN_LIST arg_LABELS)
-        set(slots ${slots_live})
-    elseif(arg_WAITS)
+    if(arg_WAITS)
         set(slots ${slots_waiting})
     endif()
     if(NOT arg_TIMEOUT)
@@ -92,7 +92,9 @@ function(binome_test_folder folder)
         get_filename_component(name ${source} NAME_WE)
         add_test(NAME ${folder}.${name} COMMAND ${program} --class ${name})
         set(labels ${arg_LABELS})
-        if(name IN_LIST arg_LONG)
+        if(name IN_LIST arg_EXTENDED)
+            list(APPEND labels extended)
+        elseif(name IN_LIST arg_LONG)
             list(APPEND labels long)
         elseif(NOT "live" IN_LIST labels)
             add_dependencies(short_tests ${program})

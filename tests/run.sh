@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# usage: tests/run.sh PRESET [--short] [CTEST_OPTION...]
+# usage: tests/run.sh PRESET [--short | --long] [CTEST_OPTION...]
 # Runs the tests of a built preset, and ends by listing those that were skipped. With CI=true, a
 # skipped test fails the run. So does a sanitizer's report from any process that a test started.
-# --short leaves out the tests with the label `live` or `long`.
+# --short leaves out the tests with the label `live` or `long`, and --long only those with `extended`.
 #
 # Tests with the label `live` or `smoke` depend on daemons and real time, so up to five are retried
 # once, alone. Any other failure is final, as is a crash. Leaves in build/PRESET/Testing:
@@ -16,13 +16,14 @@
 #   sanitizer.PID   the report of a sanitizer
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-preset=${1:?usage: tests/run.sh PRESET [--short] [CTEST_OPTION...]}
+preset=${1:?usage: tests/run.sh PRESET [--short | --long] [CTEST_OPTION...]}
 shift
-left_out=
-if [ "${1:-}" = --short ]; then
-    left_out='^(live|long)$'
-    set -- -LE "$left_out" "${@:2}"
-fi
+case ${1:-} in
+--short) left_out='^(live|long)$' kind='long or live' ;;
+--long) left_out='^extended$' kind=extended ;;
+*) left_out= ;;
+esac
+[ -z "$left_out" ] || set -- -LE "$left_out" "${@:2}"
 results=build/$preset/Testing
 log=$results/Temporary/LastTest.log
 failures=$results/Temporary/LastTestsFailed.log
@@ -133,7 +134,7 @@ else
     printf '==> skipped:\n%s\n' "$skipped"
 fi
 if [ -n "$left_out" ]; then
-    printf '==> %s long or live tests were left out. To run them too, as root: installer/quickstart.sh test --all\n' \
-        "$(ctest --test-dir "build/$preset" --show-only -L "$left_out" 2>/dev/null | sed -n 's/^Total Tests: //p')"
+    printf '==> %s %s tests were left out. To run them too, as root: installer/quickstart.sh test --all\n' \
+        "$(ctest --test-dir "build/$preset" --show-only -L "$left_out" 2>/dev/null | sed -n 's/^Total Tests: //p')" "$kind"
 fi
 exit "$status"

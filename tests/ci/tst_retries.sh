@@ -25,7 +25,8 @@ stub .ci/tidy 'echo "clang-tidy: required: 7 passed"'
 stub installer/windows/build.sh false
 # shellcheck disable=SC2016 # the stubs expand these
 {
-    stub installer/quickstart.sh 'case $* in "test --all"*) tests/run.sh asan ;; test*) tests/run.sh asan --short ;; esac'
+    stub installer/quickstart.sh 'case $* in "test --all"*) tests/run.sh asan ;; "test --long"*) tests/run.sh asan --long ;;
+        test*) tests/run.sh asan --short ;; esac'
     stub "$work/good" true
     stub "$work/broken" 'echo run >>"$1.runs"; false'
     stub "$work/flaky" 'echo run >>"$1.runs"; [ "$(wc -l <"$1.runs")" -gt 1 ] || { echo "first failure"; false; }'
@@ -163,6 +164,14 @@ suite asan unit.b:broken:unit,long arch.a:good:arch
 expect fails ci
 suite asan unit.a:broken:unit arch.a:good:arch
 expect fails ci quick
+
+behaviour "the extended tests run only on request, and CI says that it left them out"
+suite asan lab.a:broken:live,extended lab.b:flaky:live arch.a:good:arch
+expect passes ci
+expect ran asan/lab.b 2
+expect printed '1 extended tests were left out'
+expect printed '^extended live tests .* not run'
+BINOME_CI_TESTS=full expect fails ci
 
 behaviour "a failure of a cheap check ends CI before the long tests start"
 for check in .ci/format .ci/shellcheck .ci/tidy; do

@@ -29,7 +29,7 @@ if(TARGET labself_tests)
         elseif(live)
             add_test(NAME labself.live.${name} COMMAND labself_tests --class tst_bothdrivers)
             set_tests_properties(labself.live.${name} PROPERTIES
-                ENVIRONMENT BINOME_LIVE_SCENARIO=${name} LABELS "labself;live" TIMEOUT 600
+                ENVIRONMENT BINOME_LIVE_SCENARIO=${name} LABELS "labself;live;extended" TIMEOUT 600
                 PROCESSORS ${slots_waiting})
         endif()
     endforeach()

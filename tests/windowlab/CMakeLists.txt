@@ -9,7 +9,8 @@ if(BUILD_GUI)
     find_package(Threads REQUIRED)
     binome_test_folder(windowlab PRECOMPILED binome_gui LIBS binome_app binome_translations PkgConfig::LIBSSH Threads::Threads
         SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 1200
-        LABELS windowlab live ENVIRONMENT QT_QPA_PLATFORM=offscreen)
+        LABELS windowlab live ENVIRONMENT QT_QPA_PLATFORM=offscreen
+        EXTENDED tst_commissioning tst_predictedfailures tst_wander)
     if(BINOME_SANITIZE)
         target_compile_definitions(windowlab_tests PRIVATE BINOME_SANITIZED)
     endif()
