@@ -232,7 +232,9 @@ class Scenario:
         done = console.ctl("node", lab.profile, "test-power-loss", "node2", "--yes", "--confirm", "node2",
                            "--reason", "test")
         assert done.returncode == 0, done.stdout + done.stderr
-        wait_for(lambda: "binome_incident_open{" not in self.metrics(), "the end of the drill's incident")
+        # The guests of r2 now run on both nodes. That risk is another incident, and stays open.
+        wait_for(lambda: not re.search(r'binome_incident_open\{.*subject="node2"', self.metrics()),
+                 "the end of the drill's incident")
         assert "planned" in watcher.ctl("incidents", lab.profile).stdout
         expect(self.alerts("/drill"), [])
 
