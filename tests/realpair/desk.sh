@@ -59,6 +59,7 @@ report_failure()
         "--- consoles" "$(tail -n 5 "$world"/*/console 2>&1)" "--- call stack"
     while caller $((frame++)); do :; done
     [ ! -e "$world/truth/events" ] || { say "--- the agents' events" && grep -v wrote "$world/truth/events" | tail -n 40; }
+    [ ! -e "$world/alerts" ] || { say "--- the alerts" && cat "$world/alerts"; }
     exit 1
 }
 trap report_failure ERR
