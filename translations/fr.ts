@@ -22518,6 +22518,30 @@
         <source>%1 does not have enough free memory for %2. Stop a guest on that node first</source>
         <translation>Mémoire libre insuffisante sur %1 pour %2. Arrêtez d’abord une VM sur ce nœud</translation>
     </message>
+    <message>
+        <source>The BMCs reported that both nodes were powered off</source>
+        <translation>Les cartes IPMI ont signalé que les deux nœuds étaient éteints</translation>
+    </message>
+    <message>
+        <source>Both nodes are powered off</source>
+        <translation>Les deux nœuds sont éteints</translation>
+    </message>
+    <message>
+        <source>their BMCs report power off, so all services are down</source>
+        <translation>leurs cartes IPMI les signalent éteints, donc tous les services sont arrêtés</translation>
+    </message>
+    <message>
+        <source>Run “Start the whole cluster”, beginning with the node that stopped last</source>
+        <translation>Lancez «&#xa0;Démarrer tout le cluster&#xa0;», en commençant par le nœud qui s’est arrêté en dernier</translation>
+    </message>
+    <message>
+        <source>Resource %1 is down</source>
+        <translation>La ressource %1 est indisponible</translation>
+    </message>
+    <message>
+        <source>Guest %1 is down</source>
+        <translation>VM %1 indisponible</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

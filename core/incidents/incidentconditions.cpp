@@ -212,7 +212,7 @@ IncidentCondition maintenanceCondition(const Problem &problem, const ClusterSnap
             .planned = true};
 }
 
-IncidentCondition unreachableCondition(const ClusterSnapshot &snapshot)
+IncidentCondition unreachableCondition(const Problem &problem, const ClusterSnapshot &snapshot)
 {
     IncidentCondition condition{
         .type = IncidentType::ClusterUnreachable,
@@ -220,6 +220,8 @@ IncidentCondition unreachableCondition(const ClusterSnapshot &snapshot)
         .cause
         = {Message::tr("The monitoring computer could not reach any node. Either the cluster "
                        "was down, or the connection to it")}};
+    if (problem.verdict == VerdictKind::Service)
+        condition.cause = {Message::tr("The BMCs reported that both nodes were powered off")};
     for (const NodeName &name : nodesOf(snapshot)) {
         const std::optional<Error> &error = machineOf(snapshot, name).contact.error;
         const Message why = error ? error->what : Message::tr("unreachable");
@@ -313,7 +315,7 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
     case GuestFrozen:
         return frozenGuestConditions(problem, view);
     case ClusterUnreachable:
-        return {unreachableCondition(snapshot)};
+        return {unreachableCondition(problem, snapshot)};
     default:
         break;
     }

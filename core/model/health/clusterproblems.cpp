@@ -53,6 +53,29 @@ Problem unreachableClusterProblem()
             .nextStep = Message::tr("Check the power and the network of the site")};
 }
 
+bool areAllNodesConfirmedOff(const ClusterSnapshot &snapshot)
+{
+    const QList<NodeName> nodes = nodesOf(snapshot);
+    return nodes.size() > 1 && std::ranges::all_of(nodes, [&snapshot](const NodeName &name) {
+               return isConfirmedOff(machineOf(snapshot, name), snapshot);
+           });
+}
+
+// The BMCs prove the outage. It is only a warning if this console has ordered it.
+Problem poweredOffClusterProblem(const ClusterSnapshot &snapshot)
+{
+    const bool isOrdered = std::ranges::all_of(nodesOf(snapshot), [&](const NodeName &name) {
+        return commandedState(machineOf(snapshot, name), snapshot) == CommandedState::Off;
+    });
+    return {.kind = ProblemKind::ClusterUnreachable,
+            .verdict = VerdictKind::Service,
+            .state = isOrdered ? VerdictState::Warning : VerdictState::Bad,
+            .title = Message::tr("Both nodes are powered off"),
+            .consequence = Message::tr("their BMCs report power off, so all services are down"),
+            .nextStep = Message::tr(
+                "Run “Start the whole cluster”, beginning with the node that stopped last")};
+}
+
 Problem lostQuorumServerProblem(const ClusterSnapshot &snapshot)
 {
     const Machine *server = firstWith(snapshot.machines, &Machine::kind, MachineKind::QuorumServer);
@@ -142,7 +165,8 @@ Problems clusterProblems(const ClusterSnapshot &snapshot)
 {
     Problems problems;
     if (reachableNodeCount(snapshot) == 0 && firstOf(snapshot.machines, hasLostContact))
-        problems << unreachableClusterProblem();
+        problems << (areAllNodesConfirmedOff(snapshot) ? poweredOffClusterProblem(snapshot)
+                                                       : unreachableClusterProblem());
     if (expectsQuorumServer(snapshot) && countNodesByServerVote(snapshot, true) == 0
         && countNodesByServerVote(snapshot, false) > 0)
         problems << lostQuorumServerProblem(snapshot);

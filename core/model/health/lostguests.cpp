@@ -7,6 +7,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/problemtypes.h"
+#include "core/model/health/resourceterms.h"
 
 namespace Core
 {
@@ -26,6 +27,18 @@ bool isLinkOfSshDown(const Machine &node, const Machine &peer)
         shared = firstWith(links, &CorosyncLink::number, 0);
     return shared && shared->enabled && !shared->connected
         && firstWith(links, &CorosyncLink::connected, true);
+}
+
+// No node reports the guest, but the outage counts it, so its own problem must not contradict that.
+void nameAsDown(Problems &problems, const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    for (Problem &problem : problems) {
+        if (problem.kind == ProblemKind::GuestUnknown && problem.guest == guest.id)
+            problem.title = message(usesResourceTerms(snapshot)
+                                        ? QT_TRANSLATE_NOOP("Core", "Resource %1 is down")
+                                        : QT_TRANSLATE_NOOP("Core", "Guest %1 is down"),
+                                    {longGuestName(guest.id, guest.name)});
+    }
 }
 } // namespace
 
@@ -91,6 +104,9 @@ void countGuestsOfLostNodes(Problems &problems, const QList<GuestView> &guests,
             underHa << shortGuestName(guest.id, guest.name);
         else if (!guest.highlyAvailable && wasLastSeenOn(machineOf(snapshot, loss->node), guest))
             waiting << shortGuestName(guest.id, guest.name);
+        else
+            continue;
+        nameAsDown(problems, guest, snapshot);
     }
     if (waiting.isEmpty())
         return;

@@ -140,6 +140,38 @@ private slots:
         QVERIFY(logText(service.reason).contains(u"waiting for node1: 300, 301"));
     }
 
+    void aGuestThatServiceCountsAsDownIsNotListedAsUnknown()
+    {
+        ClusterSnapshot before = Sample::proven();
+        before.machines[Sample::node(1)].running.value->ids << 300;
+        QStringList titles;
+        for (const Problem &problem : healthOf(Sample::withLostNode(1, 0, before)).problems) {
+            if (problem.guest > 0 && problem.verdict == VerdictKind::Service)
+                titles << logText(problem.title);
+        }
+        QCOMPARE(titles.size(), 3);
+        QCOMPARE(titles.filter(u" is down"_s), titles);
+    }
+
+    void theServiceIsDownOnceBothBmcsReportPowerOff()
+    {
+        ClusterSnapshot snapshot = Sample::withoutAnyContact(0);
+        Observed<BmcState> off;
+        off.value = BmcState{PowerState::Off};
+        for (const int id : {1, 2}) {
+            QCOMPARE(healthOf(snapshot).service.state, VerdictState::Unknown);
+            snapshot.machines[Sample::node(id)].bmc.insert(Workstation(), off);
+        }
+        const Health health = healthOf(snapshot);
+        QCOMPARE(health.service.state, VerdictState::Bad);
+        QCOMPARE(logText(health.service.headline), u"Both nodes are powered off"_s);
+
+        TrackedCluster cluster;
+        cluster.show(snapshot, 300);
+        QCOMPARE(cluster.messages, QStringList{u"opened Cluster unreachable"_s});
+        QVERIFY(logText(cluster.latest().cause).contains(u"powered off"));
+    }
+
     void problemsWithOneFixShareARowUnlessAccepted()
     {
         Problems problems{makeProblem(u"C20"_s, u"r1"_s, {}), makeProblem(u"C23"_s, u"r1"_s, {}),
