@@ -341,9 +341,13 @@ void CurvePanel::showQueryResult(const Core::HistoryResult &answer)
 
 void CurvePanel::clearPlots(const QString &message)
 {
+    const auto clear = [](CurvePlot &plot, CurveGroup group) {
+        if (!plot.curves().isEmpty() || plot.group() != group) // an empty plot needs no repaint
+            plot.setCurves(group, {}, 1);
+    };
     m_plot->setMessage(message);
-    m_plot->setCurves(m_group, {}, 1);
-    m_ratePlot->setCurves(CurveGroup::ResyncRate, {}, 1);
+    clear(*m_plot, m_group);
+    clear(*m_ratePlot, CurveGroup::ResyncRate);
     m_legend->showValuesOf(*m_plot);
 }
 

@@ -212,6 +212,8 @@ void CurvePlot::addCurve(const PlottedCurve &plotted)
 
 void CurvePlot::setMessage(const QString &message)
 {
+    if (message != m_message->text())
+        replot(rpQueuedReplot);
     m_message->setText(message);
     m_message->setVisible(!message.isEmpty());
 }
