@@ -121,6 +121,10 @@ QStringList LifeJudge::check(const QStringList &troubles, Lab::Time now,
     for (const Watch::Alert &alert : alerts) {
         if (expectsSilence)
             complaints << u"an alert although all went as planned: "_s + alert.title;
+        // A second cause can add a message, but only as another type of failure.
+        if (const QString news = alert.incident + alert.type;
+            alert.event == Watch::AlertEvent::Worsened && std::exchange(m_hasWorsened[news], true))
+            complaints << u"worse again, with the same type of failure: "_s + alert.title;
         if (alert.event == Watch::AlertEvent::Ended)
             m_open.remove(alert.incident);
         else

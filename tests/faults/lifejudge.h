@@ -30,6 +30,7 @@ private:
     bool isAnnounced(const QString &trouble) const;
 
     QMap<QString, Watch::Alert> m_open; // by incident
+    QMap<QString, bool> m_hasWorsened; // by incident and type
     QMap<QString, Lab::Time> m_unannouncedSince;
     QList<Watch::Alert> m_sent;
     QList<Core::IncidentOutage> m_measured;
