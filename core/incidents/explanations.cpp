@@ -98,10 +98,14 @@ MaybeExplained explanationOfOutage(const IncidentCondition &guest,
 }
 
 // A node in maintenance may be shut down, unless it still ran HA guests. If nothing shows how it
-// left, it gets the time of a reboot.
+// left, it gets the time of a reboot. Nodes that go down together are one incident of the cluster.
 MaybeExplained explanationOfNodeLoss(const IncidentCondition &loss,
                                      const ExplanationSources &sources)
 {
+    if (!loss.planned
+        && firstWith(sources.conditions, &IncidentCondition::type,
+                     IncidentType::ClusterUnreachable))
+        return ConditionExplanation();
     const bool hostedGuests
         = std::ranges::any_of(sources.intact.guests, [&loss](const GuestView &guest) {
               return guest.highlyAvailable && guest.hosts.contains(NodeName(loss.subject));

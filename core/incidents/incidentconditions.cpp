@@ -220,8 +220,10 @@ IncidentCondition unreachableCondition(const Problem &problem, const ClusterSnap
         .cause
         = {Message::tr("The monitoring computer could not reach any node. Either the cluster "
                        "was down, or the connection to it")}};
-    if (problem.verdict == VerdictKind::Service)
+    if (problem.verdict == VerdictKind::Service) {
         condition.cause = {Message::tr("The BMCs reported that both nodes were powered off")};
+        condition.delay = {};
+    }
     for (const NodeName &name : nodesOf(snapshot)) {
         const std::optional<Error> &error = machineOf(snapshot, name).contact.error;
         const Message why = error ? error->what : Message::tr("unreachable");

@@ -155,18 +155,19 @@ private slots:
 
     void theServiceIsDownOnceBothBmcsReportPowerOff()
     {
+        TrackedCluster cluster;
         ClusterSnapshot snapshot = Sample::withoutAnyContact(0);
         Observed<BmcState> off;
         off.value = BmcState{PowerState::Off};
         for (const int id : {1, 2}) {
             QCOMPARE(healthOf(snapshot).service.state, VerdictState::Unknown);
             snapshot.machines[Sample::node(id)].bmc.insert(Workstation(), off);
+            cluster.show(snapshot, 2);
         }
         const Health health = healthOf(snapshot);
         QCOMPARE(health.service.state, VerdictState::Bad);
         QCOMPARE(logText(health.service.headline), u"Both nodes are powered off"_s);
-
-        TrackedCluster cluster;
+        QCOMPARE(cluster.messages.size(), 1);
         cluster.show(snapshot, 300);
         QCOMPARE(cluster.messages, QStringList{u"opened Cluster unreachable"_s});
         QVERIFY(logText(cluster.latest().cause).contains(u"powered off"));
