@@ -8,7 +8,7 @@
 #       --tour                         save a screenshot of every page instead, in build/tour
 #   installer/quickstart.sh test       build, and run the short tests, which need no root
 #       --long                         also run the long tests, and each family of actions live, on real Pacemaker and DRBD too
-#       --all                          also run the remaining live cases, which doubles the time
+#       --all                          also run the remaining live cases
 #       --sanitized                    use the address and undefined-behaviour sanitizers, as CI does
 #   installer/quickstart.sh configure  only configure the build for the tests
 #   installer/quickstart.sh build      only build the tests; --short builds only the short ones
