@@ -8,7 +8,8 @@ The nodes are folders behind real sshd processes on the loopback, and run the re
 
 Proxmox VE's programs and ZFS are stand-ins that print prepared text. The stand-in zfs sleeps for the time that the real one
 would compute, so that the probe pauses as on a real node, and that time is added to the result. Not counted are the reads
-of ZFS metadata from disk, and the work of pmxcfs and corosync, which pveguests.sh measures on a real node."""
+of ZFS metadata from disk, and the work of pmxcfs and corosync, which pveguests.sh measures on a real node. The network
+interfaces of a simulated node are read six times as often as real ones, which counts against the result."""
 import argparse
 import contextlib
 import getpass
@@ -99,6 +100,8 @@ class Node:
     def add_system(self):
         machine_id = pathlib.Path("/etc/machine-id").read_text().strip()
         self.write(f"var/log/journal/{machine_id}/system.journal", "")
+        # The node reuses a probe's output only if the files that it depends on exist, as they do on a real one.
+        self.write("var/lib/dpkg/status", "")
         self.write("proc/uptime", "900000.00 1.00\n")
         self.write("proc/meminfo", "MemTotal: 530000000 kB\nMemFree: 300000000 kB\nMemAvailable: 300000000 kB\n")
         self.write("proc/cpuinfo", "processor\t: 0\nmodel name\t: One\nflags\t\t: aes\n\n" * 64)
@@ -138,6 +141,9 @@ class Node:
             self.write(f"etc/pve/nodes/{home_of(guest)}/qemu-server/{guest}.conf",
                        f"boot: order=scsi0\ncores: 2\nmemory: 1024\nname: vm{guest}\nnet0: virtio=02:00:00:00:00:01,bridge=vmbr0\n"
                        f"ostype: l26\nscsi0: tank:vm-{guest}-disk-0,size=32G\nscsihw: virtio-scsi-single\n")
+        self.write("var/log/pve/tasks/index", "".join(
+            f"UPID:{self.name}:{guest:08X}:00000001:{started:08X}:qmstart:{guest}:root@pam: {started + 1:08X} OK\n"
+            for started in [int(time.time()) - 900000] for guest in self.guests))
         for guest in self.guests:
             self.add_process(f"var/run/qemu-server/{guest}.pid", "kvm")
         self.printing_command("qm", "      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID\n" + "".join(
