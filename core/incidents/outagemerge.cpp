@@ -15,6 +15,9 @@ namespace
 // The start and the end are each taken from the more accurate record.
 void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
 {
+    // Both come from one log line. The reading that lacked a node's log has missed the restart.
+    const bool hasEarlierRestart = other.from == outage.from && other.until < outage.until
+        && other.untilBasis == TimeBasis::Measured;
     if (outage.fromBasis == TimeBasis::Inferred && other.from < outage.from) {
         outage.from = other.from;
         outage.fromBasis = other.fromBasis;
@@ -22,7 +25,7 @@ void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
     }
     const bool hasBetterEnd
         = outage.untilBasis == TimeBasis::Inferred && other.untilBasis == TimeBasis::Measured;
-    if (other.until.isValid() && (!outage.until.isValid() || hasBetterEnd)) {
+    if (other.until.isValid() && (!outage.until.isValid() || hasBetterEnd || hasEarlierRestart)) {
         outage.until = other.until;
         outage.untilBasis = other.untilBasis;
     }

@@ -7,11 +7,13 @@
 #include "core/parse/logtime.h"
 #include "core/parse/symptoms.h"
 
-#include <QHash>
 #include <QRegularExpression>
 #include <QTimeZone>
 
 #include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
 
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
@@ -23,7 +25,7 @@ namespace
 constexpr qsizetype longestLogLine = 600; // bytes
 constexpr auto clockTolerance = 2s; // smaller offsets are within the measurement error
 // Largest difference between the timestamps of one message in two sources.
-constexpr auto sameLogMoment = 2s;
+constexpr std::chrono::milliseconds sameLogMoment = 10s; // a busy logger writes late
 constexpr auto earlyBoot = 5s; // lines of a new boot can precede the kernel's first line
 
 struct NodeClock {
@@ -183,7 +185,8 @@ void addSentReplica(ClusterLog &log, QByteArrayView line)
     log.sentReplicas.insert(match.captured(1), taken - log.clockAhead);
 }
 
-// Tracks the period that earlier sources cover, for each program.
+// Rejects the lines that an earlier source already has. A journal can have gaps, after a power loss
+// or through its rate limit, so the period that it spans does not show which lines it has.
 class LogCoverage
 {
 public:
@@ -193,25 +196,21 @@ public:
     {
         if (event.kind == LogEventKind::Alive)
             return true;
-        const QString key
-            = event.kind == LogEventKind::Symptom ? QString(u'!' + event.program) : event.program;
-        const auto earlier = m_earlier.constFind(key);
-        if (earlier != m_earlier.cend() && event.written >= earlier->from - sameLogMoment
-            && event.written <= earlier->until + sameLogMoment)
-            return false;
-        Period &period = m_all[key];
-        period.from = period.from.isValid() ? std::min(period.from, event.written) : event.written;
-        period.until = std::max(period.until, event.written);
+        const Key key{event.program, event.kind, event.subject};
+        const qint64 written = event.written.toMSecsSinceEpoch();
+        if (const auto earlier = m_earlier.find(key); earlier != m_earlier.end()) {
+            const auto next = earlier->second.lower_bound(written - sameLogMoment.count());
+            if (next != earlier->second.end() && *next <= written + sameLogMoment.count())
+                return false;
+        }
+        m_all[key].insert(written);
         return true;
     }
 
 private:
-    struct Period {
-        QDateTime from;
-        QDateTime until;
-    };
-    QHash<QString, Period> m_earlier;
-    QHash<QString, Period> m_all;
+    using Key = std::tuple<QString, LogEventKind, QString>;
+    std::map<Key, std::set<qint64>> m_earlier; // times in ms
+    std::map<Key, std::set<qint64>> m_all;
 };
 
 // Drops the early lines of a boot, which would be mistaken for the last lines of the previous boot.

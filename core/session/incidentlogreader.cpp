@@ -198,7 +198,9 @@ void IncidentLogReader::reconstruct(void (IncidentLogReader::*then)(const QList<
     QList<LogEvents> sources;
     for (const auto &[node, known] : m_nodes.asKeyValueRange()) {
         context.clocksAhead.insert(node, known.log.clockAhead);
-        if (!m_problems.contains(node))
+        if (m_problems.contains(node))
+            context.readAt.insert(node, known.readAt);
+        else
             context.sentReplicas.insert(node, known.log.sentReplicas);
         sources << known.log.events;
     }

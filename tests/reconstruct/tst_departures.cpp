@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/incidents/outagemerge.h"
 #include "tests/reconstruct/loggedlines.h"
 #include "tests/testmain.h"
 
@@ -25,6 +26,46 @@ private slots:
         const QList<IncidentRecord> incidents = incidentsOfLines(orderlyReboot.arg(QString()));
         QCOMPARE(incidents.size(), 1);
         QVERIFY(incidents.first().planned);
+    }
+
+    void aMissingLogOfThePeerLeavesNoMeasuredOutage()
+    {
+        const QString result
+            = u"%1 %2 pacemaker-controld[9]: notice: Result of %3 operation for web on %1: ok|"_s;
+        const LoggedCluster complete
+            = clusterOfLines(orderlyReboot.arg(result.arg(u"a", u"02:00:01", u"stop")
+                                               + result.arg(u"b", u"02:00:02", u"start"))
+                             + u'|' + result.arg(u"b", u"02:05:30", u"stop")
+                             + result.arg(u"a", u"02:05:31", u"start"));
+        LoggedCluster outdated = complete;
+        const NodeName peer(u"b"_s);
+        outdated.context.readAt.insert(peer, {{2026, 12, 30}, {1, 30}, Qt::UTC});
+        outdated.events.removeIf([&peer](const LogEvent &event) {
+            return event.machine == peer && event.kind == LogEventKind::GuestStarted;
+        });
+        QList<IncidentOutage> outages = outdated.incidents().value(0).outages;
+        QCOMPARE(outages.size(), 1);
+        QCOMPARE(outages.first().untilBasis, TimeBasis::Inferred);
+
+        outages.first().untilBasis = TimeBasis::Measured; // as stored by release 1.0
+        addOutages(outages, complete.incidents().value(0).outages);
+        QCOMPARE(outages.first().from.secsTo(outages.first().until), 1);
+    }
+
+    void aLogFileFillsTheGapsOfTheJournal()
+    {
+        const auto line = [](const char *time, const char *operation) {
+            return u"Dec 30 %1 a pacemaker-controld[9]: notice: Result of %2 operation for web on "
+                   "a: ok\n"_s.arg(QLatin1StringView(time), QLatin1StringView(operation))
+                       .toUtf8();
+        };
+        const QByteArray first = line("01:00:00", "start");
+        const QByteArray last = line("03:00:00", "stop");
+        LoggedCluster cluster(u"a"_s, u"b"_s, {u"web"_s});
+        cluster.read(u"a"_s,
+                     "==\n" + first + last + "==\n" + first + line("02:00:00", "stop")
+                         + line("02:00:05", "start") + last);
+        QCOMPARE(cluster.events.size(), 4);
     }
 
     void aRequestDoesNotExcuseAMissingLeaveMessage()

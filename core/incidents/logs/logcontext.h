@@ -40,6 +40,8 @@ struct LogContext {
 
     // Clock offset of each node whose logs were read.
     QMap<NodeName, std::chrono::milliseconds> clocksAhead = {};
+    // When each node's log was last read. A node without an entry was read now, or never.
+    QMap<NodeName, QDateTime> readAt = {};
     // ClusterLog::sentReplicas of the nodes that were read just now.
     QMap<NodeName, QMap<QString, QDateTime>> sentReplicas = {};
 
@@ -47,6 +49,10 @@ struct LogContext {
     bool isGuest(const QString &name) const { return guests.contains(name) || name.toInt() > 0; }
     QString titleOfGuest(const QString &guest) const; // "100 web"
     bool wasRead(const NodeName &node) const { return clocksAhead.contains(node); }
+    bool isLogKnownAt(const NodeName &node, const QDateTime &time) const
+    {
+        return wasRead(node) && time <= readAt.value(node, time);
+    }
 };
 
 LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now);

@@ -41,6 +41,7 @@ private:
 
     void handleGuestFoundStopped(Guest &guest, const LogEvent &event);
     QDateTime replicaTimeOf(const Guest &guest, const LogEvent &start) const;
+    bool mayHaveRunOnPeer(const LoggedOutage &down, const LogEvent &start) const;
     void handleGuestStart(Guest &guest, const LogEvent &event);
     void inferOutageIfUntracked(Guest &guest, const LogEvent &start);
     void endIfRestartedUnseen(Guest &guest, const NodeName &node, const QDateTime &at);
@@ -175,6 +176,13 @@ void GuestFollower::endIfRestartedUnseen(Guest &guest, const NodeName &node, con
     markRunningOn(guest, node, earlier.until);
 }
 
+// The guest starts again on the node that had left, and only the other log could show it meanwhile.
+bool GuestFollower::mayHaveRunOnPeer(const LoggedOutage &down, const LogEvent &start) const
+{
+    return down.separation && m_separations[*down.separation].node == start.machine
+        && !m_context.isLogKnownAt(m_context.peerOf(start.machine), start.at);
+}
+
 void GuestFollower::handleGuestStart(Guest &guest, const LogEvent &event)
 {
     if (guest.migrating && guest.host != event.machine)
@@ -182,6 +190,8 @@ void GuestFollower::handleGuestStart(Guest &guest, const LogEvent &event)
     inferOutageIfUntracked(guest, event);
     if (guest.down) {
         guest.down->outage.until = event.at;
+        if (mayHaveRunOnPeer(*guest.down, event))
+            guest.down->outage.untilBasis = TimeBasis::Inferred;
         guest.down->restart = event;
         if (guest.down->lostNode == m_context.peerOf(event.machine))
             guest.down->outage.replicaAt = replicaTimeOf(guest, event);
