@@ -222,6 +222,7 @@ IncidentCondition unreachableCondition(const Problem &problem, const ClusterSnap
                        "was down, or the connection to it")}};
     if (problem.verdict == VerdictKind::Service) {
         condition.cause = {Message::tr("The BMCs reported that both nodes were powered off")};
+        condition.title = problem.title;
         condition.delay = {};
     }
     for (const NodeName &name : nodesOf(snapshot)) {

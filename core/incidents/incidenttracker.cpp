@@ -159,7 +159,8 @@ void IncidentTracker::addEvents(TrackedIncident &incident, quint64 firstNumber,
 }
 
 // A guest that planned work had stopped cannot start while its node is lost, so the alert about
-// that node must name it.
+// that node must name it. That alert names the other unannounced outages too, so that it is the
+// only one.
 void IncidentTracker::adoptOutages(const QSet<int> &guests, const TrackedMoment &moment)
 {
     const auto isAlerting = [](const TrackedIncident &tracked) {
@@ -171,21 +172,24 @@ void IncidentTracker::adoptOutages(const QSet<int> &guests, const TrackedMoment 
     });
     if (!loss)
         return;
-    for (const GuestOutage &outage : m_outages.all()) {
-        if (!guests.contains(outage.guest) || outage.until.isValid()
-            || outage.from.secsTo(moment.now) < outageIsAdoptedAfter)
-            continue;
+    QList<GuestOutage> unannounced = m_outages.all();
+    unannounced.removeIf([&](const GuestOutage &outage) {
         const auto namesGuest = [&](const TrackedIncident &tracked) {
             return isAlerting(tracked)
                 && tracked.hasGuestDown(shortGuestName(outage.guest, outage.name));
         };
-        if (std::ranges::any_of(m_incidents, namesGuest))
-            continue;
+        return outage.until.isValid() || outage.from.secsTo(moment.now) < outageIsAdoptedAfter
+            || std::ranges::any_of(m_incidents, namesGuest);
+    });
+    const auto isOverdue = [&](const GuestOutage &outage) {
         const auto expected = expectationOf(Problem{.kind = ProblemKind::GuestDown}.id(),
                                             outage.guest, outage.from, moment.actions);
-        if (!expected || expected->until <= moment.now)
-            loss->adoptOutage(outage, moment);
-    }
+        return guests.contains(outage.guest) && (!expected || expected->until <= moment.now);
+    };
+    if (std::ranges::none_of(unannounced, isOverdue))
+        return;
+    for (const GuestOutage &outage : std::as_const(unannounced))
+        loss->adoptOutage(outage, moment);
 }
 
 void IncidentTracker::evaluate()

@@ -110,8 +110,13 @@ TrackedIncident *IncidentTracker::incidentFor(const IncidentCondition &condition
     const auto isActive = [](const TrackedIncident &tracked) {
         return tracked.isOpen() && !tracked.isRecovering();
     };
+    // A node that leaves again before its guests have started has not recovered.
+    const auto isRelapse = [](const TrackedIncident &tracked) {
+        return tracked.isOpen() && tracked.hasGuestsDown() && !tracked.record().planned
+            && familyOf(tracked.record().type) == IncidentFamily::Membership;
+    };
     TrackedIncident *ownIncident = firstOf(m_incidents, [&](const TrackedIncident &tracked) {
-        return isActive(tracked) && belongsTo(condition, tracked.record());
+        return (isActive(tracked) || isRelapse(tracked)) && belongsTo(condition, tracked.record());
     });
     if (ownIncident || familyOf(condition.type) != IncidentFamily::Membership)
         return ownIncident;

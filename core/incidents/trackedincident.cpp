@@ -174,6 +174,8 @@ void TrackedIncident::escalate(const IncidentCondition &condition, const Tracked
 
 void TrackedIncident::holdOpen()
 {
+    if (m_state == State::WaitingForGuests)
+        m_state = State::Observed;
     if (std::exchange(m_recoveredAt, {}).isValid() && m_record.type != IncidentType::NodeFailure)
         m_term.forgetProblems();
 }

@@ -24,6 +24,14 @@ bool isPlannedOutage(const GuestOutage &outage, const TrackedMoment &moment)
         || expectationOf(clusterStopId(), 0, outage.from, moment.actions);
 }
 
+// Pacemaker notices a crash only at the resource's next check.
+bool hasFailedUnnoticed(int id, const ClusterView &view)
+{
+    return isIdFromGuestName(id) && std::ranges::any_of(view.guests, [id](const GuestView &guest) {
+               return guest.id == id && shouldRun(guest);
+           });
+}
+
 bool isStartingResource(int id, const ClusterView &view)
 {
     const GuestView *guest = firstWith(view.guests, &GuestView::id, id);
@@ -62,6 +70,9 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
     noteGuestName(m_record, outage.guest, outage.name);
     if (outage.from.secsTo(moment.now) > failureIsNoticedWithin)
         added.fromBasis = TimeBasis::Inferred; // at that time, only the connection may have failed
+    if (m_record.type == IncidentType::GuestFailure && outage.guest == m_guest && !m_record.planned
+        && hasFailedUnnoticed(m_guest, moment.view))
+        added.fromBasis = TimeBasis::Inferred;
     const Prediction *prediction = familyOf(m_record.type) == IncidentFamily::Membership
         ? predictionForLossOf(m_predictions, outage.host)
         : nullptr;

@@ -74,7 +74,8 @@ void GuestOutages::updateOutage(const GuestView &guest, const ClusterSnapshot &s
     if (!m_absent.contains(guest.id))
         m_absent.insert(guest.id, {gone, host.name, guest.name, false});
     const bool isOff = m_scope == Scope::AllGuests && isConfirmedOff(host, snapshot);
-    if (guest.state == GuestState::Stopped || isBlocked || isOff || isDroppedByPeer(host, snapshot))
+    const bool hasFailed = !guest.hosts.isEmpty(); // see isInService()
+    if (guest.state == GuestState::Stopped || hasFailed || isOff || isDroppedByPeer(host, snapshot))
         m_absent[guest.id].certain = true;
 }
 

@@ -90,6 +90,55 @@ private slots:
             QCOMPARE(outage.from.secsTo(outage.until), 106);
     }
 
+    void aCrashThatPacemakerRepairsAtOnceIsAnEstimatedOutage()
+    {
+        const ClusterSnapshot healthy = PacemakerPair::Outputs().snapshot();
+        TrackedCluster cluster(healthy);
+        cluster.show(healthy, 30);
+        cluster.show(withBrokenChain([](PacemakerResource &app) {
+                         app.role = PacemakerRole::Started;
+                         app.failed = true;
+                         app.nodes = {PacemakerPair::n1};
+                     }),
+                     40);
+        cluster.show(healthy, 30);
+        const IncidentRecord incident = cluster.latest();
+        const IncidentOutage *app = firstWith(incident.outages, &IncidentOutage::guest, u"app"_s);
+        QVERIFY(app);
+        QCOMPARE(app->from.secsTo(app->until), 40);
+        QCOMPARE(app->fromBasis, TimeBasis::Inferred);
+    }
+
+    void aRebootedNodeThatAwaitsFencingRunsNothing()
+    {
+        ClusterSnapshot snapshot = PacemakerPair::Outputs().snapshot();
+        const auto hostsOfWeb = [&snapshot] {
+            const QList<GuestView> guests = guestsOf(snapshot);
+            return firstWith(guests, &GuestView::name, VmName(u"web"_s))->hosts;
+        };
+        PacemakerStatus &status = *snapshot.machines[PacemakerPair::n1].pacemaker.value;
+        firstWith(status.nodes, &PacemakerNode::name, PacemakerPair::n2)->unclean = true;
+        QCOMPARE(hostsOfWeb(), QList<NodeName>());
+        firstWith(status.resources, &PacemakerResource::id, u"fence-n1"_s)->failed = true;
+        QCOMPARE(hostsOfWeb(), QList{PacemakerPair::n2}); // it is fenced for a failed stop
+    }
+
+    void aNodeThatLeavesAgainBeforeItsGuestsStartIsOneIncident()
+    {
+        ClusterSnapshot back = Sample::proven();
+        back.machines[Sample::node(1)].running.value->ids.clear();
+        TrackedCluster cluster;
+        cluster.show(Sample::proven(), 10);
+        cluster.show(Sample::withLostNode(1, 10), 60);
+        cluster.show(back, 40);
+        cluster.show(Sample::withLostNode(1, 110, back), 60);
+        QCOMPARE(cluster.messages, QStringList{u"opened Node node1 lost"_s});
+        cluster.show(Sample::proven(), 60);
+        QCOMPARE(cluster.messages.size(), 2);
+        const IncidentOutage outage = cluster.latest().outages.value(0);
+        QCOMPARE(outage.from.secsTo(outage.until), 160);
+    }
+
     void aCutClientNetworkIsOneCriticalIncident()
     {
         ClusterSnapshot snapshot = PacemakerPair::Outputs().snapshot();
@@ -169,7 +218,7 @@ private slots:
         QCOMPARE(logText(health.service.headline), u"Both nodes are powered off"_s);
         QCOMPARE(cluster.messages.size(), 1);
         cluster.show(snapshot, 300);
-        QCOMPARE(cluster.messages, QStringList{u"opened Cluster unreachable"_s});
+        QCOMPARE(cluster.messages, QStringList{u"opened Both nodes are powered off"_s});
         QVERIFY(logText(cluster.latest().cause).contains(u"powered off"));
     }
 
