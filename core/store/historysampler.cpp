@@ -18,6 +18,7 @@ constexpr auto maxFastResultAge = 3s; // the fast probes come every 750 ms
 constexpr auto maxInterfaceResultAge = 45s; // interfaces are polled every 30 seconds
 constexpr auto maxReplicaResultAge
     = 60s; // replicas are polled every ten seconds, on the slow channel
+constexpr auto maxPoolResultAge = 90s; // pools are polled once a minute
 constexpr auto resourceNameTimeout = 10s; // drbdadm is queried once a machine is connected
 // No real counter grows faster than this per second, so a larger increase means a reset.
 constexpr double fastest = 16.0 * 1024 * 1024 * 1024;
@@ -27,6 +28,31 @@ QString subjectOf(const DrbdResource &resource)
     const QString name = resource.name.isEmpty() ? QStringLiteral("drbd%1").arg(resource.minor)
                                                  : resource.name.text();
     return resource.volume == 0 ? name : name + u'/' + QString::number(resource.volume);
+}
+
+// A failed attempt took its time without transferring the data.
+void addTransferTimes(QList<SeriesValue> &values, const PveReplicationRuns &runs)
+{
+    QMap<NodeName, double> longest;
+    for (const PveReplicationRun &run : runs) {
+        if (!run.last || run.failures > 0)
+            continue;
+        const auto seconds = double(run.duration.count());
+        values << SeriesValue{{run.target, QString::number(run.guest), Quantity::TransferTime},
+                              seconds};
+        longest[run.target] = std::max(longest.value(run.target), seconds);
+    }
+    for (const auto &[node, seconds] : longest.asKeyValueRange())
+        values << SeriesValue{{node, QStringLiteral("*"), Quantity::LongestTransferTime}, seconds};
+}
+
+void addResilvers(QList<SeriesValue> &values, const NodeName &node, const ZfsPoolReports &pools)
+{
+    for (const ZfsPoolReport &pool : pools) {
+        if (pool.scan == ZfsScan::Resilvering && pool.scanPercent)
+            values << SeriesValue{{node, pool.name, Quantity::ResilverProgress},
+                                  double(*pool.scanPercent)};
+    }
 }
 } // namespace
 
@@ -154,6 +180,12 @@ QList<SeriesValue> HistorySampler::sample(const ClusterSnapshot &snapshot,
         const SentReplicas sent = replicasSentBy(machine);
         if (!sent.all.isEmpty() && begin(machine, sent.evidence, maxReplicaResultAge))
             addReplicaAges(values, sent, now);
+        const PveReplicationRuns *runs = freshFact(machine, machine.pveReplicationRuns);
+        if (runs && begin(machine, machine.pveReplicationRuns.evidence, maxReplicaResultAge))
+            addTransferTimes(values, *runs);
+        const ZfsPoolReports *pools = freshFact(machine, machine.zfsReports);
+        if (pools && begin(machine, machine.zfsReports.evidence, maxPoolResultAge))
+            addResilvers(values, machine.name, *pools);
     }
     return values;
 }

@@ -32,15 +32,31 @@ enum class Quantity : quint8 {
     InterfaceSent,
     ReplicaAge, // in seconds; the subject is a guest, and the node has its replica
     OldestReplicaAge, // the maximum over all enabled jobs to the node
+    TransferTime, // of a guest's last replication to the node, in seconds
+    LongestTransferTime, // the maximum over all jobs to the node
+    ResilverProgress, // in percent; the subject is a pool
 };
 // These names are stored in files; never change them.
 template <>
-inline constexpr auto enumWords<Quantity> = std::array{
-    "out-of-sync",    "resync-rate",      "resync-average",      "resync-wanted",
-    "network-sent",   "network-received", "disk-written",        "disk-read",
-    "pending",        "unacknowledged",   "activity-log-writes", "interface-received",
-    "interface-sent", "replica-age",      "oldest-replica-age"};
-static_assert(enumWords<Quantity>.size() == size_t(Quantity::OldestReplicaAge) + 1);
+inline constexpr auto enumWords<Quantity> = std::array{"out-of-sync",
+                                                       "resync-rate",
+                                                       "resync-average",
+                                                       "resync-wanted",
+                                                       "network-sent",
+                                                       "network-received",
+                                                       "disk-written",
+                                                       "disk-read",
+                                                       "pending",
+                                                       "unacknowledged",
+                                                       "activity-log-writes",
+                                                       "interface-received",
+                                                       "interface-sent",
+                                                       "replica-age",
+                                                       "oldest-replica-age",
+                                                       "transfer-time",
+                                                       "longest-transfer-time",
+                                                       "resilver-progress"};
+static_assert(enumWords<Quantity>.size() == size_t(Quantity::ResilverProgress) + 1);
 
 // Identifies one series that `node` reports for a resource ("r0", or "drbd3" while its name is
 // unknown) or an interface ("eth0").

@@ -52,6 +52,8 @@ double AmountTicker::minimumAxisRange(CurveUnit unit)
 {
     if (unit == CurveUnit::Seconds)
         return 60;
+    if (unit == CurveUnit::Percent)
+        return 100;
     return unit == CurveUnit::Bytes || unit == CurveUnit::BytesPerSecond ? 1024 : 1;
 }
 

@@ -53,6 +53,8 @@ QString csvUnit(CurveUnit unit)
         return QStringLiteral(" (writes/s)");
     case CurveUnit::Seconds:
         return QStringLiteral(" (s)");
+    case CurveUnit::Percent:
+        return QStringLiteral(" (%)");
     }
     return {};
 }

@@ -5,6 +5,7 @@
 #include "core/base/message.h"
 #include "core/model/health/clusterview.h"
 #include "core/model/health/replicationjob.h"
+#include "gui/base/words.h"
 
 #include <QCollator>
 #include <QCoreApplication>
@@ -44,6 +45,8 @@ constexpr std::array<GroupRow, curveGroupCount> groups{{
     {QT_TRANSLATE_NOOP("Gui::Curves", "Activity log"), CurveUnit::WritesPerSecond},
     {QT_TRANSLATE_NOOP("Gui::Curves", "Network interfaces"), CurveUnit::BytesPerSecond},
     {QT_TRANSLATE_NOOP("Gui::Curves", "Replica age"), CurveUnit::Seconds},
+    {QT_TRANSLATE_NOOP("Gui::Curves", "Transfer time"), CurveUnit::Seconds},
+    {QT_TRANSLATE_NOOP("Gui::Curves", "Resilver progress"), CurveUnit::Percent},
 }};
 
 // The main quantity of each group comes first.
@@ -52,7 +55,7 @@ struct QuantityRow {
     CurveGroup group;
     const char *name;
 };
-constexpr std::array<QuantityRow, 14> quantities{{
+constexpr std::array<QuantityRow, 16> quantities{{
     {Quantity::OutOfSync, CurveGroup::OutOfSync, QT_TRANSLATE_NOOP("Gui::Curves", "out of sync")},
     {Quantity::ResyncRate, CurveGroup::ResyncRate, QT_TRANSLATE_NOOP("Gui::Curves", "current")},
     {Quantity::ResyncAverage, CurveGroup::ResyncRate, QT_TRANSLATE_NOOP("Gui::Curves", "average")},
@@ -70,6 +73,10 @@ constexpr std::array<QuantityRow, 14> quantities{{
     {Quantity::InterfaceReceived, CurveGroup::Interfaces,
      QT_TRANSLATE_NOOP("Gui::Curves", "received")},
     {Quantity::ReplicaAge, CurveGroup::ReplicaAge, QT_TRANSLATE_NOOP("Gui::Curves", "Replica age")},
+    {Quantity::TransferTime, CurveGroup::TransferTime,
+     QT_TRANSLATE_NOOP("Gui::Curves", "Transfer time")},
+    {Quantity::ResilverProgress, CurveGroup::Resilver,
+     QT_TRANSLATE_NOOP("Gui::Curves", "Resilver progress")},
 }};
 
 QString quantityName(Quantity quantity)
@@ -105,7 +112,11 @@ QList<CurveGroup> curveGroupsOf(const Core::ClusterView &view)
         offered << CurveGroup(i);
     offered << CurveGroup::Interfaces;
     if (!Core::replicationJobsOf(*view.snapshot).isEmpty())
-        offered << CurveGroup::ReplicaAge;
+        offered << CurveGroup::ReplicaAge << CurveGroup::TransferTime;
+    if (std::ranges::any_of(view.snapshot->machines, [](const Core::Machine &machine) {
+            return machine.zfsReports.value && !machine.zfsReports.value->isEmpty();
+        }))
+        offered << CurveGroup::Resilver;
     return offered;
 }
 
@@ -142,6 +153,8 @@ QString formatGraphValue(CurveUnit unit, double value)
         return GroupText::tr("%1/s").arg(countText(value));
     case CurveUnit::Seconds:
         return Core::durationText(std::chrono::seconds(qint64(value)));
+    case CurveUnit::Percent:
+        return Words::percent(value);
     }
     return {};
 }
@@ -170,11 +183,12 @@ QStringList subjectsOf(CurveGroup group, const QList<SeriesKey> &known)
 
 QList<SeriesKey> seriesOf(CurveGroup group, const QString &subject, const QList<SeriesKey> &known)
 {
-    if (group == CurveGroup::ReplicaAge && subject.isEmpty()) {
-        QList<SeriesKey> oldest = known;
-        oldest.removeIf(
-            [](const SeriesKey &key) { return key.quantity != Quantity::OldestReplicaAge; });
-        return oldest;
+    if (isGuestCurveGroup(group) && subject.isEmpty()) {
+        const Quantity highest = group == CurveGroup::ReplicaAge ? Quantity::OldestReplicaAge
+                                                                 : Quantity::LongestTransferTime;
+        QList<SeriesKey> perNode = known;
+        perNode.removeIf([highest](const SeriesKey &key) { return key.quantity != highest; });
+        return perNode;
     }
     QList<Quantity> drawn = quantitiesOf(group);
     if (subject.isEmpty())

@@ -24,13 +24,26 @@ enum class CurveGroup : quint8 {
     ActivityLog,
     Interfaces, // per node, not per resource
     ReplicaAge, // for guests with a ZFS replication job
+    TransferTime, // likewise
+    Resilver, // per pool
 };
-constexpr int curveGroupCount = int(CurveGroup::ReplicaAge) + 1;
-enum class CurveUnit : quint8 { Bytes, BytesPerSecond, Requests, WritesPerSecond, Seconds };
+constexpr int curveGroupCount = int(CurveGroup::Resilver) + 1;
+enum class CurveUnit : quint8 {
+    Bytes,
+    BytesPerSecond,
+    Requests,
+    WritesPerSecond,
+    Seconds,
+    Percent
+};
 
 constexpr bool isDrbdCurveGroup(CurveGroup group)
 {
     return group < CurveGroup::Interfaces;
+}
+constexpr bool isGuestCurveGroup(CurveGroup group)
+{
+    return group == CurveGroup::ReplicaAge || group == CurveGroup::TransferTime;
 }
 // Returns the groups that apply to the cluster.
 QList<CurveGroup> curveGroupsOf(const Core::ClusterView &view);
@@ -45,7 +58,7 @@ QString formatAxisValue(CurveUnit unit, double value);
 // The subjects of a group's series, in natural order: r2 before r10.
 QStringList subjectsOf(CurveGroup group, const QList<Core::SeriesKey> &known);
 // The series to draw. An empty subject overlays the main quantities of all subjects. There may be
-// too many guests for that, so the oldest replica on each node represents them.
+// too many guests for that, so the highest value on each node represents them.
 QList<Core::SeriesKey> seriesOf(CurveGroup group, const QString &subject,
                                 const QList<Core::SeriesKey> &known);
 

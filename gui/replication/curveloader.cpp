@@ -22,11 +22,6 @@ void CurveLoader::listSeries()
     if (m_listing)
         return;
     m_listing = true;
-    whenDone(m_source->history()->bytes(), this,
-             [this, generation = m_generation](const Core::Expected<qint64> &bytes) {
-                 if (bytes && generation == m_generation)
-                     emit sizeLoaded({*bytes});
-             });
     whenDone(
         m_source->history()->series(), this,
         [this, generation = m_generation](const Core::Expected<QList<Core::SeriesKey>> &series) {

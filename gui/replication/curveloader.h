@@ -26,7 +26,6 @@ public:
 
 signals:
     void seriesListed();
-    void sizeLoaded(Core::Bytes size);
     void loaded(const Core::HistoryResult &answer);
     void failed(const Core::Error &error);
 

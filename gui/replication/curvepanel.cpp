@@ -8,8 +8,6 @@
 #include "gui/replication/curvetoolbar.h"
 #include "gui/replication/resyncgraph.h"
 
-#include <QLabel>
-
 #include <algorithm>
 
 namespace Gui
@@ -30,13 +28,10 @@ QList<std::chrono::seconds> CurvePanel::ranges()
 CurvePanel::CurvePanel(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_toolbar(new CurveToolbar(this)),
       m_plot(new CurvePlot(theme, this)), m_ratePlot(new CurvePlot(theme, this)),
-      m_side(new QWidget(this)), m_legend(new CurveLegend(theme, m_side)),
-      m_size(textLabel({}, "muted"))
+      m_legend(new CurveLegend(theme, this))
 {
-    m_size->setContentsMargins(8, 0, 8, 0);
-    m_side->setLayout(vbox({{m_legend, 1}, m_size}, 4));
     QLayout *plots = vbox({{m_plot, 3}, {m_ratePlot, 2}}, 0);
-    setLayout(vbox({m_toolbar, {hbox({{plots, 1}, m_side}), 1}}, 4));
+    setLayout(vbox({m_toolbar, {hbox({{plots, 1}, m_legend}), 1}}, 4));
     connectControls();
     connectPlots(*m_plot, *m_ratePlot);
     connectPlots(*m_ratePlot, *m_plot);
@@ -67,11 +62,6 @@ void CurvePanel::connectControls()
     connect(&m_loader, &CurveLoader::failed, this, [this](const Core::Error &error) {
         m_ticks = seriesCheckInterval - 1; // the history may still be opening
         clearPlots(Core::rendered(error.what));
-    });
-    connect(&m_loader, &CurveLoader::sizeLoaded, this, [this](Core::Bytes size) {
-        m_size->setText(
-            tr("History: %1 of %2 used")
-                .arg(Core::sizeText(size), Core::sizeText({Core::HistoryLimits().bytes})));
     });
 }
 
@@ -104,7 +94,6 @@ void CurvePanel::setSource(const ClusterSource *source, const EventLog *log)
     m_resyncs.clear();
     m_subject.clear();
     m_hidden.clear();
-    m_size->clear();
     if (m_range == CurveToolbar::resyncRange)
         setRange(defaultRange);
     m_chosenByUser = false;
@@ -202,7 +191,7 @@ void CurvePanel::updateControls()
                          .offersResync = !m_resyncs.isEmpty(),
                          .live = m_following});
     m_ratePlot->setVisible(showsResync());
-    m_side->setVisible(!showsResync());
+    m_legend->setVisible(!showsResync());
     m_plot->setCaption(showsResync() ? tr("Left to sync") : curveGroupName(m_group));
     m_plot->setProjection(showsResync() ? projectionOf(*resync(), m_source->now()) : std::nullopt);
 }
@@ -359,6 +348,8 @@ QString CurvePanel::emptyText(CurveGroup group) const
         return tr("No history is stored for this cluster.");
     if (group == CurveGroup::ResyncRate)
         return tr("No resync rate was recorded in this time range.");
+    if (group == CurveGroup::Resilver)
+        return tr("No resilver was recorded in this time range.");
     return tr("No data in this time range. Graphs are recorded while the cluster is open.");
 }
 

@@ -11,8 +11,6 @@
 #include <QTimer>
 #include <QWidget>
 
-class QLabel;
-
 namespace Gui
 {
 class CurveLegend;
@@ -102,8 +100,6 @@ private:
     CurveToolbar *m_toolbar;
     CurvePlot *m_plot;
     CurvePlot *m_ratePlot;
-    QWidget *m_side;
     CurveLegend *m_legend;
-    QLabel *m_size;
 };
 } // namespace Gui

@@ -54,6 +54,10 @@ void CurveToolbar::setState(const State &state)
         listed = {tr("All interfaces")};
     else if (state.group == CurveGroup::ReplicaAge)
         listed = {tr("Oldest replica")};
+    else if (state.group == CurveGroup::TransferTime)
+        listed = {tr("Longest transfer")};
+    else if (state.group == CurveGroup::Resilver)
+        listed = {tr("All pools")};
     listed << state.subjects;
     if (!state.subject.isEmpty() && !state.subjects.contains(state.subject))
         listed << state.subject; // it has no history yet

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/pooldiskmodel.h"
 
-#include "core/model/health/poolhealth.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/poolreport.h"
+#include "gui/base/words.h"
 
 namespace Gui
 {
@@ -20,7 +22,8 @@ Cell errorCountCell(qint64 count)
     return cell;
 }
 
-Row poolDiskRow(const Core::PoolStatus &status, const Core::ZfsDisk &disk)
+Row poolDiskRow(const Core::PoolStatus &status, const Core::ZfsDisk &disk,
+                const Core::Machine &node)
 {
     using enum Core::VerdictState;
     const Cell state{
@@ -28,8 +31,11 @@ Row poolDiskRow(const Core::PoolStatus &status, const Core::ZfsDisk &disk)
     // A spare that is in use is listed twice, with different states.
     return {QStringList{status.node.text(), status.pool.name, disk.name, disk.state}.join(u'/'),
             {},
-            {plainCell(disk.name), plainCell(status.pool.name), plainCell(status.node.text()),
-             state, errorCountCell(disk.readErrors), errorCountCell(disk.writeErrors),
+            {plainCell(Core::isMissingDisk(disk)
+                           ? PoolDiskModel::tr("Missing (%1)").arg(disk.name)
+                           : Words::joined({disk.name, Core::serialNumberOf(disk, node)})),
+             plainCell(status.pool.name), plainCell(status.node.text()), state,
+             errorCountCell(disk.readErrors), errorCountCell(disk.writeErrors),
              errorCountCell(disk.checksumErrors)}};
 }
 } // namespace
@@ -48,7 +54,8 @@ void PoolDiskModel::show(const ClusterView &view, const ClusterSource &)
         if (!status.report)
             continue;
         for (const Core::ZfsDisk &disk : status.report->disks)
-            (isHealthyDisk(disk) ? healthyDisks : faulty) << poolDiskRow(status, disk);
+            (isHealthyDisk(disk) ? healthyDisks : faulty)
+                << poolDiskRow(status, disk, Core::machineOf(*view.snapshot, status.node));
     }
     setRows(faulty + healthyDisks);
 }

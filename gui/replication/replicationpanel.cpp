@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/replicationpanel.h"
 
+#include "core/model/health/poolhealth.h"
 #include "gui/base/switcher.h"
 #include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
@@ -37,6 +38,14 @@ QFrame *replicationCard(QLayout *content)
     card->setObjectName(QStringLiteral("panelCard"));
     card->setLayout(content);
     return card;
+}
+
+bool isResilvering(const ClusterView &view)
+{
+    return view.snapshot
+        && std::ranges::any_of(Core::poolsOf(*view.snapshot), [](const Core::PoolStatus &pool) {
+               return pool.report && pool.report->scan == Core::ZfsScan::Resilvering;
+           });
 }
 } // namespace
 
@@ -74,7 +83,7 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
     connect(&selection, &Selection::changed, this, [this](const Subject &subject) {
         if (subject.kind == SubjectKind::Resource)
             m_curves->showResource(subject.id);
-        else if (subject.kind == SubjectKind::Guest && m_curves->group() == CurveGroup::ReplicaAge
+        else if (subject.kind == SubjectKind::Guest && isGuestCurveGroup(m_curves->group())
                  && m_jobModel->rowOf(subject) >= 0)
             m_curves->showSubject(subject.id);
     });
@@ -228,9 +237,12 @@ void ReplicationPanel::showPage(Page page)
     m_pages->setCurrentIndex(page);
     if (page == Curves && !hasDrbd()) { // the other graphs are about DRBD
         const std::optional<Core::Verb> job = selectedJob();
-        m_curves->showGroup(m_jobModel->rowCount() > 0 ? CurveGroup::ReplicaAge
-                                                       : CurveGroup::Interfaces);
-        if (job)
+        if (isResilvering(m_view))
+            m_curves->showGroup(CurveGroup::Resilver);
+        else
+            m_curves->showGroup(m_jobModel->rowCount() > 0 ? CurveGroup::ReplicaAge
+                                                           : CurveGroup::Interfaces);
+        if (job && isGuestCurveGroup(m_curves->group()))
             m_curves->showSubject(QString::number(job->vmid));
     }
     arrange();

@@ -55,9 +55,9 @@ Message unknownPoolReason(const Machine &node)
     return Message::tr("its free space was not reported");
 }
 
-Message degradedReason(const PoolStatus &status)
+Message degradedReason(const PoolStatus &status, const Machine &node)
 {
-    const Message reported = status.report ? degradationDetails(*status.report) : Message();
+    const Message reported = status.report ? degradationDetails(*status.report, node) : Message();
     return reported.isEmpty()
         ? Message::tr("a disk has failed or is missing; see “zpool status %1”", {status.pool.name})
         : reported;
@@ -82,7 +82,7 @@ Verdict poolVerdict(const PoolStatus &status, const Machine &node)
                 Message::tr("%1 free; replication stops when the pool is full", {space.available})};
     case PoolState::Degraded:
         return {VerdictState::Warning, Message::tr("Pool %1 degraded on %2", names),
-                degradedReason(status)};
+                degradedReason(status, node)};
     case PoolState::NotImported:
         return {VerdictState::Warning, Message::tr("Pool %1 not imported on %2", names),
                 Message::tr("guests and replication jobs cannot use it; see “zpool import”")};
@@ -105,7 +105,7 @@ void addPoolFaults(PoolStatus &status, const Machine &node)
         = reports ? firstWith(*reports, &ZfsPoolReport::name, status.pool.name) : nullptr;
     if (report) {
         status.report = *report;
-        status.faults = faultsInReport(*report, node.name);
+        status.faults = faultsInReport(*report, node);
     } else if (status.state == PoolState::Healthy && !node.zfsReports.known()) {
         status.state = PoolState::Unknown;
     }

@@ -3,14 +3,26 @@
 #include "core/model/health/poolreport.h"
 
 #include "core/base/shortlist.h"
+#include "core/model/facts/freshfacts.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
 
 namespace Core
 {
 namespace
 {
-QString diskWithState(const ZfsDisk &disk)
+// "sdb3 S45NNA0M". A name from /dev/disk/by-id may already contain the serial number.
+QString diskWithSerial(const ZfsDisk &disk, const Machine &node)
 {
-    return QStringLiteral("%1 (%2)").arg(disk.name, disk.state);
+    const QString serial = serialNumberOf(disk, node);
+    return disk.name.contains(serial) ? disk.name : QString(disk.name + u' ' + serial);
+}
+
+QString diskWithState(const ZfsDisk &disk, const Machine &node)
+{
+    return QStringLiteral("%1 (%2)").arg(diskWithSerial(disk, node), disk.state);
 }
 
 Message dataErrorsText(const ZfsPoolReport &report)
@@ -24,16 +36,38 @@ Message dataErrorsText(const ZfsPoolReport &report)
 }
 } // namespace
 
-QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const NodeName &node)
+bool isMissingDisk(const ZfsDisk &disk)
 {
-    const QList<Argument> names{report.name, node.text()};
+    return !disk.works() && disk.name.toULongLong() > 0;
+}
+
+QString serialNumberOf(const ZfsDisk &disk, const Machine &node)
+{
+    static const QRegularExpression device(QStringLiteral(R"(^(sd[a-z]+|nvme\d+n\d+)(p?\d+)?$)"));
+    const SmartStatus *smart = freshFact(node, node.smart);
+    if (!smart)
+        return {};
+    // The kernel name of a disk that has gone may already belong to another one.
+    const bool isPresent = disk.works() || disk.state == u"DEGRADED";
+    const QString kernelName = isPresent ? device.match(disk.name).captured(1) : QString();
+    for (const SmartDisk &known : smart->disks) {
+        if (!known.serial.isEmpty()
+            && (known.name == kernelName || disk.name.contains(u'_' + known.serial)))
+            return known.serial;
+    }
+    return {};
+}
+
+QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const Machine &node)
+{
+    const QList<Argument> names{report.name, node.name.text()};
     QStringList unreliable;
     QStringList lost;
     for (const ZfsDisk &disk : report.disks) {
         if (disk.works() && disk.hasErrors())
-            unreliable << disk.name;
+            unreliable << diskWithSerial(disk, node);
         else if (!disk.works() && disk.isCacheOrSpare)
-            lost << diskWithState(disk);
+            lost << diskWithState(disk, node);
     }
     QList<PoolFault> faults;
     if (report.hasDataErrors)
@@ -57,15 +91,20 @@ QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const NodeName &nod
     return faults;
 }
 
-Message degradationDetails(const ZfsPoolReport &report)
+Message degradationDetails(const ZfsPoolReport &report, const Machine &node)
 {
     if (report.scan == ZfsScan::Resilvering)
         return scanSummaryOf(report);
     QStringList failed;
+    QStringList working;
     for (const ZfsDisk &disk : report.disks) {
         if (!disk.works())
-            failed << diskWithState(disk);
+            failed << diskWithState(disk, node);
+        else if (!disk.isCacheOrSpare)
+            working << diskWithSerial(disk, node);
     }
+    if (failed.size() == 1 && std::ranges::any_of(report.disks, isMissingDisk))
+        return Message::tr("a disk is missing; keep these in place: %1", {shortList(working)});
     return failed.isEmpty() ? Message() : Message::tr("affected disks: %1", {shortList(failed)});
 }
 

@@ -8,9 +8,12 @@
 namespace Core
 {
 // Data errors, disk errors and resilvering, none of which changes the state ONLINE.
-QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const NodeName &node);
+QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const Machine &node);
 // Empty if the report names no failed disk and no resilver.
-Message degradationDetails(const ZfsPoolReport &report);
+Message degradationDetails(const ZfsPoolReport &report, const Machine &node);
+// ZFS lists a disk that it cannot find by an internal number, which tells nobody where it is.
+bool isMissingDisk(const ZfsDisk &disk);
+QString serialNumberOf(const ZfsDisk &disk, const Machine &node); // empty if SMART reports none
 // "last scrub: 00:58", "resilvering, 34 % done"; empty if no scan is reported.
 Message scanSummaryOf(const ZfsPoolReport &report);
 } // namespace Core

@@ -185,7 +185,8 @@ private slots:
         QTRY_COMPARE(quantity(), u"replica-age"_s);
         QCOMPARE(page.panel.curves().subjects(), QStringList{u"101"_s});
         QCOMPARE(curveGroupsOf(viewOf(page.source.snapshot())),
-                 (QList{CurveGroup::Interfaces, CurveGroup::ReplicaAge}));
+                 (QList{CurveGroup::Interfaces, CurveGroup::ReplicaAge, CurveGroup::TransferTime,
+                        CurveGroup::Resilver}));
         QCOMPARE(AmountTicker::roundStep(CurveUnit::Seconds, 200), 300.0);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/poolreport.h"
 #include "core/model/health/replicationstatus.h"
 #include "core/model/health/replicationverdict.h"
 #include "core/model/health/statusfindings.h"
@@ -195,9 +196,50 @@ private slots:
                                       {{pve1, u"*"_s, Quantity::OldestReplicaAge}, age}};
         };
         HistorySampler sampler;
-        QCOMPARE(sampler.sample(now, answeredAt, workstation), ages(300));
-        QCOMPARE(sampler.sample(now, answeredAt, workstation.addSecs(40)), ages(340));
+        QCOMPARE(sampler.sample(now, answeredAt, workstation).mid(0, 2), ages(300));
+        QCOMPARE(sampler.sample(now, answeredAt, workstation.addSecs(40)).mid(0, 2), ages(340));
         QVERIFY(sampler.sample(now, answeredAt, workstation.addSecs(90)).isEmpty());
+    }
+
+    void transfersAndResilversAreRecorded()
+    {
+        ClusterSnapshot now = ZfsPair().snapshot();
+        const AnsweredAt answeredAt = [](const EvidenceRef &) { return PvePair::at(); };
+        const auto valueOf = [&](Quantity quantity) -> std::optional<double> {
+            for (const SeriesValue &one : HistorySampler().sample(now, answeredAt, PvePair::at())) {
+                if (one.key.quantity == quantity)
+                    return one.value;
+            }
+            return std::nullopt;
+        };
+        QVERIFY(!valueOf(Quantity::ResilverProgress));
+        now.machines[pve1].zfsReports.value
+            = {{ZfsPoolReport{.name = u"tank"_s, .scan = ZfsScan::Resilvering, .scanPercent = 34}}};
+        QCOMPARE(valueOf(Quantity::ResilverProgress), 34.0);
+        PveReplicationRun &run = now.machines[pve2].pveReplicationRuns.value->first();
+        run.duration = std::chrono::seconds(12);
+        QCOMPARE(valueOf(Quantity::TransferTime), 12.0);
+        QCOMPARE(valueOf(Quantity::LongestTransferTime), 12.0);
+        run.failures = 1;
+        QVERIFY(!valueOf(Quantity::TransferTime));
+    }
+
+    void aDiskIsNamedByItsSerialNumberOnlyWhileItIsPresent()
+    {
+        Machine node{.name = pve1, .contact = {ContactState::Connected}};
+        node.smart.value = SmartStatus{{{u"sda"_s, SmartState::Passed, u"S1"_s},
+                                        {u"sdaa"_s, SmartState::Passed, u"S2"_s},
+                                        {u"nvme0n1"_s, SmartState::Passed, u"S3"_s}}};
+        const QString online = u"ONLINE"_s;
+        QCOMPARE(serialNumberOf({u"sdaa3"_s, online}, node), u"S2"_s);
+        QCOMPARE(serialNumberOf({u"nvme0n1p3"_s, online}, node), u"S3"_s);
+        QCOMPARE(serialNumberOf({u"ata-Model_S1-part3"_s, u"FAULTED"_s}, node), u"S1"_s);
+        QCOMPARE(serialNumberOf({u"sda3"_s, u"REMOVED"_s}, node), QString());
+        const ZfsPoolReport mirror{
+            .name = u"tank"_s,
+            .disks = {{u"sda3"_s, online}, {u"6061860721600249335"_s, u"UNAVAIL"_s}}};
+        QCOMPARE(logText(degradationDetails(mirror, node)),
+                 u"a disk is missing; keep these in place: sda3 S1"_s);
     }
 };
 
