@@ -29,6 +29,7 @@ const Tokens lightTokens{
     .okFill = QColor(0xdcf2ea),
     .warning = QColor(0x8a5000),
     .warningFill = QColor(0xfdeed3),
+    .warningMark = QColor(0xc77d00),
     .bad = QColor(0xa8201f),
     .badFill = QColor(0xfbe2df),
     .unknown = QColor(0x525b69),
@@ -49,6 +50,7 @@ const Tokens darkTokens{
     .okFill = QColor(0x12352b),
     .warning = QColor(0xf0ad45),
     .warningFill = QColor(0x3b2b10),
+    .warningMark = QColor(0xf0ad45),
     .bad = QColor(0xff8a78),
     .badFill = QColor(0x431f1d),
     .unknown = QColor(0xa3acba),
@@ -122,8 +124,9 @@ void paintShape(QPainter &painter, Tone tone, const QColor &color, const QColor 
         break;
     case Tone::Neutral:
         painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(color, 1.6));
-        painter.drawEllipse(QRectF(2, 2, 12, 12));
+        painter.setPen(QPen(color, 1.6, Qt::SolidLine, Qt::RoundCap));
+        painter.drawEllipse(QRectF(1.2, 1.2, 13.6, 13.6));
+        painter.drawLine(QPointF(5.2, 8), QPointF(10.8, 8)); // else it resembles a radio button
         break;
     }
 }
@@ -139,6 +142,11 @@ QColor toneColor(const Tokens &tokens, Tone tone)
     return tokens.*styleOf(tone).color;
 }
 
+QColor toneMark(const Tokens &tokens, Tone tone)
+{
+    return tone == Tone::Warning ? tokens.warningMark : toneColor(tokens, tone);
+}
+
 QColor toneFill(const Tokens &tokens, Tone tone)
 {
     return tokens.*styleOf(tone).fill;
@@ -146,7 +154,7 @@ QColor toneFill(const Tokens &tokens, Tone tone)
 
 QPen tonePen(const Tokens &tokens, Tone tone, qreal width)
 {
-    QPen pen(toneColor(tokens, tone), width, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin);
+    QPen pen(toneMark(tokens, tone), width, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin);
     if (styleOf(tone).dash > 0)
         pen.setDashPattern({styleOf(tone).dash, styleOf(tone).gap});
     return pen;
@@ -170,7 +178,7 @@ void paintToneIcon(QPainter &painter, const Tokens &tokens, Tone tone, const QRe
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(rect.topLeft());
     painter.scale(rect.width() / 16, rect.height() / 16);
-    paintShape(painter, tone, toneColor(tokens, tone), tokens.panel);
+    paintShape(painter, tone, toneMark(tokens, tone), tokens.panel);
     painter.restore();
 }
 

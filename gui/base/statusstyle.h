@@ -34,12 +34,14 @@ struct Tokens {
     QColor focus;
     QColor ok, okFill;
     QColor warning, warningFill;
+    QColor warningMark; // amber is too light for text, but not for shapes (WCAG: 3)
     QColor bad, badFill;
     QColor unknown, unknownFill;
 };
 const Tokens &tokens(bool dark);
 
-QColor toneColor(const Tokens &tokens, Tone tone);
+QColor toneColor(const Tokens &tokens, Tone tone); // for text
+QColor toneMark(const Tokens &tokens, Tone tone); // for icons, lines and bars
 QColor toneFill(const Tokens &tokens, Tone tone);
 QPen tonePen(const Tokens &tokens, Tone tone, qreal width); // the line style differs by tone too
 QBrush hatch(const Tokens &tokens); // for unknown states
@@ -48,7 +50,7 @@ QBrush hatch(const Tokens &tokens); // for unknown states
 QString toneDisplayName(Tone tone);
 
 // The icon of a tone. Each has its own shape (disc with tick, triangle, octagon with cross, ring
-// with question mark, ring), so that colour is not required. Cached. Device-independent size.
+// with question mark or dash), so that colour is not required. Cached. Device-independent size.
 QPixmap tonePixmap(const Tokens &tokens, Tone tone, int size, qreal ratio);
 QIcon toneIcon(const Tokens &tokens, Tone tone);
 void paintToneIcon(QPainter &painter, const Tokens &tokens, Tone tone, const QRectF &rect);

@@ -6,7 +6,8 @@ namespace Gui
 {
 namespace
 {
-// @name is replaced by a colour from Tokens. Sizes are on a 4 px grid.
+// @name is replaced by a colour from Tokens. Sizes are on a 4 px grid. QuietStyle sets
+// keyboardFocus.
 constexpr const char *sheet = R"(
 QMenuBar { background: @panel; color: @text; border-bottom: 1px solid @border; padding: 2px 8px; }
 QMenuBar::item { padding: 4px 12px; background: transparent; border-radius: 4px; }
@@ -36,21 +37,21 @@ QLabel[role="muted"] { font-size: 12px; color: @muted; }
 QLabel[role="section"] { font-size: 12px; font-weight: 600; color: @muted; }
 QToolButton[role="link"] { border: 1px solid transparent; color: @link; background: transparent; padding: 3px 7px; border-radius: 4px; }
 QToolButton[role="link"]:hover { background: @linkFill; }
-QToolButton[role="link"]:focus { border-color: @focus; }
+QToolButton[role="link"][keyboardFocus="true"] { border-color: @focus; }
 QToolButton[role="link"]:disabled { color: @muted; }
 QToolButton[role="link"]::menu-indicator { image: none; }
 QToolButton[role="segment"] { border: 1px solid transparent; color: @muted; background: transparent; padding: 4px 8px;
   border-radius: 4px; }
 QToolButton[role="segment"]:hover { background: @linkFill; }
 QToolButton[role="segment"]:checked { background: @linkFill; color: @link; font-weight: 600; }
-QToolButton[role="segment"]:focus { border-color: @focus; }
+QToolButton[role="segment"][keyboardFocus="true"] { border-color: @focus; }
 QPushButton { background: @panel; color: @text; border: 1px solid @border; border-radius: 6px; padding: 6px 12px; }
 QPushButton:hover { background: @linkFill; }
-QPushButton:focus { border: 2px solid @focus; padding: 5px 11px; }
+QPushButton[keyboardFocus="true"] { border: 2px solid @focus; padding: 5px 11px; }
 QPushButton:default { border-color: @focus; }
 QPushButton[role="primary"] { background: @link; border-color: @link; color: @panel; font-weight: 600; }
 QPushButton[role="danger"] { background: @bad; border-color: @bad; color: @panel; font-weight: 600; }
-QPushButton[role="primary"]:focus, QPushButton[role="danger"]:focus { border-color: @text; }
+QPushButton[role="primary"][keyboardFocus="true"], QPushButton[role="danger"][keyboardFocus="true"] { border-color: @text; }
 QPushButton[blocked="true"] { background: @panel; border-color: @border; color: @muted; }
 QPushButton:disabled { background: @sunken; border-color: @border; color: @muted; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
@@ -65,14 +66,14 @@ QAbstractSpinBox { max-height: 1.35em; } /* Qt 6.8 makes it taller than the othe
 QComboBox QAbstractItemView::item:disabled { color: @muted; }
 QAbstractSpinBox QLineEdit, QComboBox QLineEdit { border: none; padding: 0; background: transparent; }
 QCheckBox::indicator, QTableView::indicator { width: 14px; height: 14px; border: 1px solid @muted; border-radius: 3px; background: @panel; }
-QCheckBox::indicator:focus { border: 2px solid @focus; width: 12px; height: 12px; }
+QCheckBox[keyboardFocus="true"]::indicator { border: 2px solid @focus; width: 12px; height: 12px; }
 QCheckBox::indicator:checked, QTableView::indicator:checked { background: @tick; border-color: @tick; image: url(:/icons/tick.svg); }
 QListWidget::item { padding: 4px 8px; border-radius: 4px; }
 QListWidget::item:selected { background: @linkFill; color: @text; }
 QWidget#panelText { background: @panel; }
 QRadioButton { color: @text; background: transparent; spacing: 8px; }
 QRadioButton::indicator { width: 14px; height: 14px; border: 1px solid @muted; border-radius: 8px; background: @panel; }
-QRadioButton::indicator:focus { border: 2px solid @focus; width: 12px; height: 12px; }
+QRadioButton[keyboardFocus="true"]::indicator { border: 2px solid @focus; width: 12px; height: 12px; }
 QRadioButton::indicator:checked { border: 5px solid @link; width: 6px; height: 6px; background: @panel; }
 QLabel#muted { color: @muted; }
 QLabel#errorText { color: @bad; }
@@ -81,16 +82,16 @@ QProgressBar { background: @sunken; border: none; border-radius: 4px; max-height
 QProgressBar::chunk { background: @link; border-radius: 4px; }
 QLabel#evidence { background: @sunken; border-radius: 6px; padding: 8px; }
 QPlainTextEdit#evidence { background: @sunken; border: 1px solid @sunken; border-radius: 6px; padding: 4px; }
-QPlainTextEdit#evidence:focus { border: 1px solid @focus; }
+QPlainTextEdit#evidence[keyboardFocus="true"] { border: 1px solid @focus; }
 QAbstractItemView { background: @panel; color: @text; border: 1px solid transparent; border-radius: 4px; outline: none; gridline-color: @border;
   selection-background-color: @linkFill; selection-color: @text; }
 QTextBrowser { border: 1px solid transparent; border-radius: 4px; }
-QAbstractItemView:focus, QTextBrowser:focus { border: 1px solid @focus; }
+QAbstractItemView[keyboardFocus="true"], QTextBrowser[keyboardFocus="true"] { border: 1px solid @focus; }
 QHeaderView { background: @panel; border: none; }
 QHeaderView::section { background: @panel; color: @muted; border: none; border-bottom: 1px solid @border;
   padding: 4px 8px; font-size: 12px; font-weight: 600; }
 QGraphicsView { background: @panel; border: 1px solid transparent; border-radius: 4px; }
-QGraphicsView:focus { border: 1px solid @focus; }
+QGraphicsView[keyboardFocus="true"] { border: 1px solid @focus; }
 QScrollBar:vertical { background: transparent; width: 10px; margin: 0; }
 QScrollBar:horizontal { background: transparent; height: 10px; margin: 0; }
 QScrollBar::handle { background: @border; border-radius: 4px; min-height: 24px; min-width: 24px; margin: 1px; }

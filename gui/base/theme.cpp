@@ -2,15 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/theme.h"
 
+#include "gui/base/quietstyle.h"
 #include "gui/base/stylesheet.h"
 
 #include <QApplication>
-#include <QDialogButtonBox>
 #include <QFontDatabase>
 #include <QPalette>
-#include <QProxyStyle>
-#include <QStyleFactory>
-#include <QStyleOption>
 
 namespace Gui
 {
@@ -53,53 +50,6 @@ QPalette paletteOf(const Tokens &t)
         palette.setColor(QPalette::Disabled, role, t.muted);
     return palette;
 }
-
-// Adjusts Fusion: mnemonics work without being underlined, as on other systems, and the order of
-// dialog buttons does not depend on the desktop.
-class QuietStyle : public QProxyStyle
-{
-public:
-    QuietStyle() : QProxyStyle(QStyleFactory::create(QStringLiteral("Fusion"))) { }
-    using QProxyStyle::polish;
-    // Each change of style or style sheet restores the desktop's own fonts for menus, lists and
-    // headers. Setting the application's font removes them.
-    void polish(QApplication *application) override
-    {
-        QProxyStyle::polish(application);
-        QApplication::setFont(QApplication::font());
-    }
-    int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
-                  QStyleHintReturn *returned) const override
-    {
-        if (hint == SH_UnderlineShortcut)
-            return 0;
-        if (hint == SH_DialogButtonLayout) // the accept button is last, as in our own dialogs
-            return QDialogButtonBox::GnomeLayout;
-        return QProxyStyle::styleHint(hint, option, widget, returned);
-    }
-    void drawComplexControl(ComplexControl control, const QStyleOptionComplex *option,
-                            QPainter *painter, const QWidget *widget) const override
-    {
-        if (const auto *number = qstyleoption_cast<const QStyleOptionSpinBox *>(option))
-            drawField(control, *number, painter, widget);
-        else if (const auto *choice = qstyleoption_cast<const QStyleOptionComboBox *>(option))
-            drawField(control, *choice, painter, widget);
-        else
-            QProxyStyle::drawComplexControl(control, option, painter, widget);
-    }
-
-private:
-    // Fusion frames a focused field in the selection colour and others in a darkened window colour.
-    // The first is barely visible with our palette, the second in the dark theme.
-    template <typename Option>
-    void drawField(ComplexControl control, Option option, QPainter *painter,
-                   const QWidget *widget) const
-    {
-        option.palette.setColor(QPalette::Highlight, option.palette.color(QPalette::Link));
-        option.palette.setColor(QPalette::Window, option.palette.color(QPalette::Mid).lighter(140));
-        QProxyStyle::drawComplexControl(control, &option, painter, widget);
-    }
-};
 } // namespace
 
 Theme::Theme(QObject *parent, std::function<bool()> systemDark)

@@ -42,7 +42,7 @@ void ConfEditorMarks::restyle(const Tokens &colors)
     for (const Core::Severity severity : severities) {
         const Tone tone = ActionText::tone(severity);
         m_editor.markerDefine(tonePixmap(colors, tone, signSize, 1), int(severity));
-        m_editor.setIndicatorForegroundColor(toneColor(colors, tone), waveIndicator(severity));
+        m_editor.setIndicatorForegroundColor(toneMark(colors, tone), waveIndicator(severity));
     }
     m_editor.setIndicatorForegroundColor(colors.muted, coverIndicator);
     m_editor.setIndicatorOutlineColor(colors.muted, coverIndicator);

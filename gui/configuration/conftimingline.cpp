@@ -154,7 +154,7 @@ void ConfTimingLine::paintToken(QPainter &painter, qreal line) const
 {
     const Tokens &colors = m_theme.colors();
     const qreal place = xForTime(m_timing->token);
-    painter.setPen(QPen(toneColor(colors, tone()), 3));
+    painter.setPen(QPen(toneMark(colors, tone()), 3));
     painter.drawLine(QPointF(place, line - thickness), QPointF(place, line + thickness));
     const QString word = tr("token %1").arg(seconds(m_timing->token));
     const qreal wide = QFontMetricsF(painter.font()).horizontalAdvance(word) + 24;

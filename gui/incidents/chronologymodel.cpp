@@ -46,7 +46,7 @@ QString eventCellText(const TimelineEntry &entry, const Core::IncidentRecord &in
 
 QStringList ChronologyModel::headings() const
 {
-    return {tr("Time"), tr("Event"), tr("Source"), tr("Timestamp")};
+    return {tr("Time"), tr("Event"), tr("Source")};
 }
 
 void ChronologyModel::setIncident(const Core::IncidentRecord &incident)
@@ -65,10 +65,12 @@ void ChronologyModel::setIncident(const Core::IncidentRecord &incident)
     QList<Row> rows;
     for (const TimelineEntry &entry : entries) {
         const QDateTime local = entry.at.toLocalTime();
-        const Cell time{.text = local.date() == firstDay
-                            ? Words::clock(entry.at)
-                            : QLocale().toString(local, tr("d MMM HH:mm:ss")),
-                        .order = entry.at};
+        Cell time{.text = local.date() == firstDay
+                      ? Words::clock(entry.at)
+                      : QLocale().toString(local, tr("d MMM HH:mm:ss")),
+                  .order = entry.at};
+        if (entry.basis == Core::TimeBasis::Inferred)
+            time.text = tr("about %1").arg(time.text);
         QString event = eventCellText(entry, incident).simplified();
         const Core::Milestone *milestone
             = Core::firstWith(milestones, &Core::Milestone::entry, entry);
@@ -78,8 +80,8 @@ void ChronologyModel::setIncident(const Core::IncidentRecord &incident)
                              QString::number(milestone->details.size()));
         rows << Row{.key = incident.id + u'/' + QString::number(rows.size()),
                     .subject = {},
-                    .cells = {time, plainCell(event), plainCell(Core::sourceOf(entry).simplified()),
-                              plainCell(Core::rendered(Core::basisName(entry.basis)))}};
+                    .cells
+                    = {time, plainCell(event), plainCell(Core::sourceOf(entry).simplified())}};
     }
     m_entries = entries;
     m_causeEvidence = incident.causeEvidence;

@@ -13,7 +13,7 @@ class ChronologyModel : public RowModel
 {
     Q_OBJECT
 public:
-    enum Column : quint8 { Time, Event, Source, Basis };
+    enum Column : quint8 { Time, Event, Source };
 
     using RowModel::RowModel;
     // Does nothing, because the timeline does not depend on the current snapshot.
@@ -23,7 +23,7 @@ public:
     void toggle(int row); // folds or unfolds a milestone at the next setIncident()
     QDateTime timeAt(int row) const { return m_entries.value(row).at; }
     QString detailsAt(int row) const; // the whole text, the quoted evidence and the commands
-    QList<int> secondaryColumns() const override { return {Basis, Source}; }
+    QList<int> secondaryColumns() const override { return {Source}; }
 
 protected:
     QStringList headings() const override;

@@ -165,7 +165,7 @@ void IncidentLanes::paintBar(QPainter &painter, const Bar &bar, const QRectF &re
         else if (span.tone == Tone::Neutral)
             painter.fillRect(area, colors.border);
         else
-            painter.fillRect(area, toneColor(colors, span.tone));
+            painter.fillRect(area, toneMark(colors, span.tone));
     }
 }
 

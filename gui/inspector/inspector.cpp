@@ -104,10 +104,9 @@ QTableWidget *factTable(const Theme &theme, QWidget *parent)
 
 Inspector::Inspector(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_badge(new Badge(theme, this)),
-      m_note(textLabel({}, "muted")), m_table(factTable(theme, this)),
-      m_evidenceLabel(textLabel({}, "section")), m_evidence(makeOutputTextEdit(theme, this)),
-      m_source(textLabel({}, "muted")), m_copy(linkButton(this)), m_actions(linkButton(this)),
-      m_buttonRow(hbox({}))
+      m_note(textLabel({}, "muted")), m_table(factTable(theme, this)), m_unfold(linkButton(this)),
+      m_evidence(makeOutputTextEdit(theme, this)), m_source(textLabel({}, "muted")),
+      m_copy(linkButton(this)), m_actions(linkButton(this)), m_buttonRow(hbox({}))
 {
     m_evidence->setTabStopDistance(4 * QFontMetricsF(theme.fixed()).horizontalAdvance(u' '));
     m_evidence->setMinimumHeight(48); // two lines: the row below needs three in a narrow window
@@ -122,7 +121,7 @@ Inspector::Inspector(const Theme &theme, QWidget *parent)
     setLayout(vbox({m_note,
                     new WrappingRow(m_buttonRow, hbox({m_actions})),
                     {m_table, 3},
-                    m_evidenceLabel,
+                    hbox({m_unfold, space}),
                     {m_evidence, 2},
                     space,
                     hbox({{m_source, 1}, m_copy}, -1)},
@@ -130,14 +129,25 @@ Inspector::Inspector(const Theme &theme, QWidget *parent)
     // Queued, because the other column still has its old width during a resize.
     connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, this,
             &Inspector::fitRowHeights, Qt::QueuedConnection);
+    m_unfold->setObjectName(QStringLiteral("unfoldEvidence"));
+    m_unfold->setCheckable(true);
+    connect(m_unfold, &QToolButton::toggled, this, &Inspector::showEvidence);
     connect(m_copy, &QToolButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(asText()); });
     retranslate();
 }
 
+void Inspector::showEvidence()
+{
+    const bool isQuoted = !m_facts.quoted.isEmpty();
+    m_unfold->setText(m_unfold->isChecked() ? tr("Hide the evidence") : tr("Show the evidence"));
+    m_unfold->setVisible(isQuoted);
+    m_evidence->setVisible(isQuoted && m_unfold->isChecked());
+}
+
 void Inspector::retranslate()
 {
-    m_evidenceLabel->setText(tr("Evidence"));
+    showEvidence();
     m_actions->setText(tr("More ▾"));
     m_actions->setToolTip(tr("All actions for this item"));
     m_actions->setAccessibleName(tr("More actions"));
@@ -195,9 +205,7 @@ void Inspector::show(const InspectorFacts &facts)
     fillTable();
     if (!sameQuote) // keeps the scroll position when only ages change
         m_evidence->setPlainText(facts.quoted);
-    const bool quoted = !facts.quoted.isEmpty();
-    m_evidence->setVisible(quoted);
-    m_evidenceLabel->setVisible(quoted);
+    showEvidence();
     m_copy->setVisible(!facts.facts.isEmpty());
     m_table->setVisible(!facts.facts.isEmpty());
 }

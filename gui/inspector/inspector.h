@@ -68,6 +68,7 @@ signals:
 private:
     void press(int button);
     void fillTable();
+    void showEvidence();
     void fitRowHeights(); // wraps long values, and gives the note its full height
 
     const Theme &m_theme;
@@ -75,7 +76,7 @@ private:
     Badge *m_badge;
     QLabel *m_note;
     QTableWidget *m_table;
-    QLabel *m_evidenceLabel;
+    QToolButton *m_unfold;
     QPlainTextEdit *m_evidence;
     QLabel *m_source;
     QToolButton *m_copy;

@@ -197,8 +197,7 @@ void Timeline::paintLane(QPainter &painter, const Lane &lane, const QRectF &rect
         const QRectF span(from, rect.top(), to - from, rect.height());
         const Tone tone = lane.spans[i].tone;
         painter.setPen(Qt::NoPen);
-        painter.setBrush(tone == Tone::Unknown ? QBrush(c.unknownFill)
-                                               : QBrush(toneColor(c, tone)));
+        painter.setBrush(tone == Tone::Unknown ? QBrush(c.unknownFill) : QBrush(toneMark(c, tone)));
         // The height also shows the tone: bad spans are taller.
         const qreal grow = tone == Tone::Bad ? 2 : tone == Tone::Warning ? 0 : -1;
         painter.drawRoundedRect(span.adjusted(0, -grow, 0, grow), 2, 2);

@@ -55,7 +55,7 @@ void CardPainter::fill(const QRectF &rect, const QBrush &brush, qreal radius)
 void CardPainter::paintFrame(const CardFacts &card, const QRectF &rect, bool selected, qreal glow)
 {
     const QRectF frame = rect.adjusted(0.5, 0.5, -0.5, -0.5);
-    QColor color = toneColor(m_colors, card.tone);
+    QColor color = toneMark(m_colors, card.tone);
     QPen pen(isAlarming(card.tone) || card.stale ? color : m_colors.border, 1,
              card.tone == Tone::Unknown && card.stale ? Qt::DashLine : Qt::SolidLine);
     if (glow > 0) {
@@ -186,7 +186,7 @@ void CardPainter::paintPower(const CardFacts &card, const QRectF &rect)
     if (!card.watchdog.isEmpty())
         text = card.bmc.isEmpty() ? card.watchdog : QString(text + u'\n' + card.watchdog);
     const QRectF icon = centredBand(rect, rect.left() + 2, {13, 13});
-    m_painter.setPen(QPen(toneColor(m_colors, tone), 1.5, Qt::SolidLine, Qt::RoundCap));
+    m_painter.setPen(QPen(toneMark(m_colors, tone), 1.5, Qt::SolidLine, Qt::RoundCap));
     m_painter.drawArc(icon, 125 * 16, 290 * 16);
     m_painter.drawLine(QPointF(icon.center().x(), icon.top() - 1), icon.center());
     m_painter.setFont(m_theme.font(TextSize::Small));

@@ -125,7 +125,7 @@ void LinkItem::paintHalves(QPainter &painter) const
 // A bar that fills from the source, with an arrow at the target.
 void LinkItem::paintProgress(QPainter &painter) const
 {
-    const QColor color = toneColor(m_theme.colors(), m_facts.tone);
+    const QColor color = toneMark(m_theme.colors(), m_facts.tone);
     const QLineF line
         = m_facts.flow == Flow::FromB ? QLineF(m_place.line.p2(), m_place.line.p1()) : m_place.line;
     const QPointF step = (line.p2() - line.p1()) / line.length();
@@ -148,7 +148,7 @@ void LinkItem::paintLabel(QPainter &painter) const
     const qreal radius = m_label.height() / 2;
     painter.setBrush(Qt::NoBrush);
     if (const qreal strength = m_glow.strength(); strength > 0) {
-        QColor glow = toneColor(c, m_facts.tone);
+        QColor glow = toneMark(c, m_facts.tone);
         glow.setAlphaF(float(strength * 0.5));
         painter.setPen(QPen(glow, 10));
         painter.drawRoundedRect(m_label, radius, radius);

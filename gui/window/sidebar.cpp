@@ -4,6 +4,7 @@
 
 #include "gui/base/languagechange.h"
 #include "gui/base/pill.h"
+#include "gui/base/quietstyle.h"
 #include "gui/base/tabular.h"
 #include "gui/base/widgets.h"
 
@@ -40,7 +41,8 @@ public:
         painter->setRenderHint(QPainter::Antialiasing);
         QRectF row = QRectF(option.rect).adjusted(8, 2, -8, -2);
         if (selected || option.state & QStyle::State_MouseOver) {
-            const bool focused = option.state & QStyle::State_HasFocus;
+            const bool focused
+                = option.state & QStyle::State_HasFocus && hasKeyboardFocus(option.widget);
             painter->setPen(focused ? QPen(c.focus, 1.5) : QPen(Qt::NoPen));
             painter->setBrush(selected ? c.linkFill : c.card);
             painter->drawRoundedRect(row, 6, 6);

@@ -43,7 +43,7 @@ void WhyNotice::paintEvent(QPaintEvent *event)
     ActionNotice::paintEvent(event);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(m_theme.colors().warning, 1));
+    painter.setPen(QPen(m_theme.colors().warningMark, 1));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
 }
 } // namespace Gui

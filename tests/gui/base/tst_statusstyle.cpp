@@ -23,6 +23,16 @@ private slots:
         QVERIFY(contrast(QColor(0x777777), Qt::white) < 4.5);
     }
 
+    void everyShapeIsVisible()
+    {
+        for (const bool dark : {false, true}) {
+            for (const Tone tone : allTones) {
+                QVERIFY(contrast(toneMark(tokens(dark), tone), tokens(dark).panel) >= 3);
+                QVERIFY(contrast(toneMark(tokens(dark), tone), tokens(dark).card) >= 3);
+            }
+        }
+    }
+
     void everyTextIsReadable_data()
     {
         QTest::addColumn<QColor>("text");
@@ -63,7 +73,7 @@ private slots:
     {
         // Use one colour for all tones, so that only the shapes differ.
         Tokens grey = tokens(false);
-        grey.muted = grey.ok = grey.warning = grey.bad = grey.unknown = Qt::black;
+        grey.muted = grey.ok = grey.warningMark = grey.bad = grey.unknown = Qt::black;
         QList<QImage> images;
         for (const Tone tone : allTones) {
             QImage image(32, 32, QImage::Format_ARGB32);

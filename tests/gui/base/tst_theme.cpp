@@ -7,6 +7,7 @@
 #include <QFontComboBox>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QStyle>
@@ -24,6 +25,7 @@ private slots:
     void changingTheOutputFontRestylesNothing();
     void spinAndComboBoxesMatchLineEditHeight();
     void theDesktopsMenuFontIsNotUsed();
+    void onlyTheKeyboardDrawsAFocusFrame();
 };
 
 void TstTheme::followsTheSystemThemeIfChosen()
@@ -103,6 +105,31 @@ void TstTheme::theDesktopsMenuFontIsNotUsed()
     QApplication::setFont(QFont(QStringLiteral("Tahoma"), 8), "QMenu");
     QApplication::style()->polish(qApp);
     QCOMPARE(QApplication::font("QMenu"), QApplication::font());
+}
+
+void TstTheme::onlyTheKeyboardDrawsAFocusFrame()
+{
+    const Theme theme;
+    theme.applyTo(*qApp);
+    QWidget window;
+    auto *form = new QFormLayout(&window);
+    auto *field = new QLineEdit;
+    auto *list = new QListWidget;
+    form->addRow(field);
+    form->addRow(list);
+    window.show();
+    QVERIFY(QTest::qWaitForWindowActive(&window));
+    const auto isFramed = [&] {
+        return list->grab().toImage().pixelColor(0, list->height() / 2) == theme.colors().focus;
+    };
+    list->setFocus(Qt::MouseFocusReason);
+    QVERIFY(list->hasFocus() && !isFramed());
+    QTest::keyClick(list, Qt::Key_Down);
+    QVERIFY(isFramed());
+    field->setFocus(Qt::MouseFocusReason);
+    QVERIFY(!isFramed());
+    QTest::keyClick(field, Qt::Key_Tab);
+    QVERIFY(isFramed());
 }
 
 BINOME_TEST(TstTheme)

@@ -7,8 +7,10 @@
 #include "tests/testmain.h"
 
 #include <QLabel>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTest>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -21,6 +23,7 @@ class TstInspector : public QObject
 private slots:
     void aLinkShowsItsStatistics();
     void longButtonsAreNotClipped();
+    void theEvidenceIsFoldedUntilItIsAskedFor();
     void aLongNoteLeavesNoGapBehind();
 };
 
@@ -85,6 +88,22 @@ void TstInspector::aLongNoteLeavesNoGapBehind()
     const auto note = std::ranges::find(labels, facts.note, &QLabel::text);
     QVERIFY(note != labels.end());
     QVERIFY((*note)->minimumHeight() < 2 * (*note)->fontMetrics().lineSpacing());
+}
+
+void TstInspector::theEvidenceIsFoldedUntilItIsAskedFor()
+{
+    const Theme theme;
+    Inspector inspector(theme);
+    InspectorFacts facts;
+    facts.quoted = u"Quorate: Yes"_s;
+    inspector.show(facts);
+    const auto *evidence = inspector.findChild<QPlainTextEdit *>();
+    QVERIFY(evidence->isHidden());
+    inspector.findChild<QToolButton *>(u"unfoldEvidence"_s)->click();
+    facts.quoted = u"Quorate: No"_s;
+    inspector.show(facts);
+    QVERIFY(!evidence->isHidden());
+    QCOMPARE(evidence->toPlainText(), facts.quoted);
 }
 
 BINOME_TEST(TstInspector)
