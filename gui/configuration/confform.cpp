@@ -8,8 +8,10 @@
 #include "core/clusterconf/secretmask.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
+#include "gui/base/words.h"
 #include "gui/configuration/conftimingline.h"
 #include "gui/configuration/formchanges.h"
+#include "gui/configuration/formwords.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -27,6 +29,7 @@ namespace
 using namespace Core;
 
 constexpr qsizetype maxFormElements = 500; // each adds a row, which takes 1 ms to build
+constexpr int fieldsPerRow = 2;
 constexpr int fieldPadding = 28; // px
 constexpr int narrowestField = 64;
 constexpr int widestField = 320; // fits an IPv6 address
@@ -161,8 +164,7 @@ void ConfForm::addRow(int element, const QStringList &attributes, bool removable
         return;
     const ConfElement &confElement = m_elements.at(element);
     const int row = m_grid->rowCount();
-    auto *title = new QLabel(
-        m_corosync ? confElement.name : QString(4 * indent, u' ') + u'<' + confElement.name + u'>');
+    auto *title = new QLabel(QString(4 * indent, u' ') + formElementName(confElement.name));
     title->setTextFormat(Qt::PlainText);
     if (m_corosync) {
         title->setFont(m_theme.font(TextSize::Body, true));
@@ -171,7 +173,6 @@ void ConfForm::addRow(int element, const QStringList &attributes, bool removable
         title->setToolTip(rendered(helpTextOf(confElement.name)));
     }
     m_grid->addWidget(title, row, 0);
-    const int fieldsPerRow = m_corosync ? 4 : 3;
     for (int i = 0; i < attributes.size(); ++i)
         addField(element, attributes[i], row + i / fieldsPerRow, 1 + 2 * (i % fieldsPerRow));
     if (!removable || m_readOnly)
@@ -194,11 +195,12 @@ void ConfForm::addRow(int element, const QStringList &attributes, bool removable
 void ConfForm::addField(int element, const QString &attribute, int row, int column)
 {
     const ConfElement &confElement = m_elements.at(element);
-    auto *label = new QLabel(attribute);
+    auto *label = new QLabel(formFieldName(confElement.name, attribute));
+    label->setTextFormat(Qt::PlainText);
     label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     const QString gloss
         = m_corosync ? QString() : rendered(helpTextOf(confElement.name, attribute));
-    label->setToolTip(gloss);
+    label->setToolTip(Words::joined({attribute, gloss}));
     auto *edit = new QLineEdit;
     edit->setObjectName(QStringLiteral("field/%1/%2").arg(element).arg(attribute));
     edit->setReadOnly(m_readOnly);

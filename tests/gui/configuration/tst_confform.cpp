@@ -89,6 +89,7 @@ private slots:
     void aThemeChangeKeepsTheFields();
     void elementsAreAddedAndRemoved();
     void aMalformedTextHasNoForm();
+    void fieldsHaveWordsAndUnits();
     void tooManyElementsShowANoticeInstead();
     void passwordsAreHiddenInTheForm();
     void theTimingLineExplainsTheTimeouts_data();
@@ -189,6 +190,17 @@ void TstConfForm::elementsAreAddedAndRemoved()
     QVERIFY(desk.waitForValidation());
     QVERIFY(!desk.panel().text().contains("vmid=\"100\""));
     QVERIFY(desk.panel().text().contains("vmid=\"101\""));
+}
+
+void TstConfForm::fieldsHaveWordsAndUnits()
+{
+    Desk desk;
+    QVERIFY(desk.waitForValidation());
+    QStringList labels;
+    for (const QLabel *label : desk.form().findChildren<QLabel *>())
+        labels << label->text();
+    QVERIFY(labels.contains(u"Delay (s)"_s));
+    QCOMPARE(labels.filter(QRegularExpression(u"^\\s*[<a-z]"_s)), QStringList());
 }
 
 void TstConfForm::aMalformedTextHasNoForm()
