@@ -7,6 +7,7 @@
 #include "core/stack/pve/haoverview.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actiontext.h"
+#include "gui/actions/verbnames.h"
 #include "gui/base/languages.h"
 
 namespace Gui
@@ -153,5 +154,11 @@ QStringList namesInAllLanguages(const Core::Message &message)
     }
     names.removeDuplicates();
     return names;
+}
+
+QStringList searchNamesOf(const ActionOffer &offer)
+{
+    const QStringList titles = namesInAllLanguages(offer.plan.title);
+    return titles + QStringList{titles.join(u' ') + u' ' + VerbNames::searchWords(offer.verb.kind)};
 }
 } // namespace Gui

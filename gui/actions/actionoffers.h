@@ -26,6 +26,9 @@ std::optional<ActionOffer> offerOf(Core::VerbKind kind, const Subject &subject,
 // The offer to move a guest to the given node, for example after drag and drop.
 ActionOffer moveOffer(int guest, const Core::NodeName &target, const ClusterView &view);
 
+// The title in each language, then with the other words for its verb.
+QStringList searchNamesOf(const ActionOffer &offer);
+
 // "Put guest 101 under HA", or the reverse. This is done by a cluster.conf recipe, not by a plan.
 Core::Message haToggleLabel(const Core::GuestView &guest);
 

@@ -3,6 +3,7 @@
 #include "gui/actions/verbnames.h"
 
 #include "core/model/prediction/clusterkind.h"
+#include "gui/base/languages.h"
 
 #include <QMap>
 
@@ -113,6 +114,40 @@ QString VerbNames::pacemakerName(Core::VerbKind kind)
         {RecoverService, QT_TR_NOOP("Clean up")},
     };
     return names.contains(kind) ? tr(names.value(kind)) : QString();
+}
+
+QString VerbNames::searchWords(Core::VerbKind kind)
+{
+    using enum Core::VerbKind;
+    struct Synonyms {
+        QList<Core::VerbKind> kinds;
+        const char *words;
+    };
+    static const QList<Synonyms> all{
+        {{DrillPowerLoss, DrillNetworkLoss, DrillQuorumLoss}, QT_TR_NOOP("drill test failover")},
+        {{Fence}, QT_TR_NOOP("fence stonith kill")},
+        {{AckFence}, QT_TR_NOOP("manual fence override")},
+        {{Migrate, Relocate, EmptyNode}, QT_TR_NOOP("migrate move evacuate drain")},
+        {{Maintenance, EndMaintenance}, QT_TR_NOOP("maintenance standby drain")},
+        {{RebootNode, PowerCycle, PowerReset}, QT_TR_NOOP("reboot restart reset")},
+        {{ShutDownNode, PowerOff, PowerSoft, StopBoth, ShutdownGuest, StopGuest, DisableService},
+         QT_TR_NOOP("shutdown stop halt poweroff")},
+        {{PowerOn, ColdStart, StartGuest, EnableService}, QT_TR_NOOP("start boot poweron")},
+        {{UpdateNodes, RefreshPackages}, QT_TR_NOOP("update upgrade patch apt")},
+        {{Replicate}, QT_TR_NOOP("replicate sync")},
+        {{Primary, Secondary}, QT_TR_NOOP("promote demote")},
+        {{RecoverService}, QT_TR_NOOP("cleanup clear error")},
+        {{LowerVotes, RestoreVotes}, QT_TR_NOOP("quorum expected votes")},
+    };
+    QStringList words;
+    if (const auto *found = std::ranges::find(CommonVerbNames::all, kind, &NamedVerb::kind);
+        found != std::end(CommonVerbNames::all))
+        words << namesInAllLanguages("Gui::VerbNames", found->text);
+    for (const Synonyms &synonyms : all) {
+        if (synonyms.kinds.contains(kind))
+            words << namesInAllLanguages("Gui::VerbNames", synonyms.words);
+    }
+    return words.join(u' ');
 }
 
 QString VerbNames::menuLabel(Core::VerbKind kind, const Core::ClusterSnapshot &snapshot)

@@ -18,6 +18,8 @@ public:
     // The short name for the button below a plan. The plan already describes how the verb is
     // applied.
     static QString buttonLabel(Core::VerbKind kind, const Core::ClusterSnapshot &snapshot);
+    // Other words that people use for the verb, in all languages, for the command palette.
+    static QString searchWords(Core::VerbKind kind);
 
 private:
     static QString commonName(Core::VerbKind kind); // empty if no menu offers the verb

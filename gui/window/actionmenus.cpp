@@ -335,7 +335,7 @@ QList<PaletteEntry> ActionMenus::paletteEntries(const QList<ActionOffer> &planne
         return {};
     QList<PaletteEntry> entries;
     for (const ActionOffer &offer : planned)
-        entries << PaletteEntry{actionOf(offer, parent), namesInAllLanguages(offer.plan.title)};
+        entries << PaletteEntry{actionOf(offer, parent), searchNamesOf(offer)};
     for (const Core::GuestView &guest :
          hasRecipes(cluster->view) ? cluster->view.guests : QList<Core::GuestView>())
         entries << PaletteEntry{makeHaRecipeAction(guest, parent),

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/actions/actionoffers.h"
 #include "gui/window/commandpalette.h"
+#include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
 #include <QAction>
@@ -19,6 +21,7 @@ private slots:
     void runsTheSelectedAction();
     void doesNotRunADisabledAction();
     void lateEntriesKeepTheSelection();
+    void actionsAreFoundByTheirUsualWords();
 };
 
 void TstCommandPalette::searchIgnoresAccentsAndCase()
@@ -67,6 +70,27 @@ void TstCommandPalette::lateEntriesKeepTheSelection()
     palette.addEntries({{&action, {QStringLiteral("Fence")}}});
     QCOMPARE(list->count(), 3);
     QCOMPARE(list->currentItem()->text(), QStringLiteral("Theme"));
+}
+
+void TstCommandPalette::actionsAreFoundByTheirUsualWords()
+{
+    using namespace Qt::StringLiterals;
+    using enum Core::VerbKind;
+    const SampleCluster::Source source(SampleCluster::healthy());
+    const QList<ActionOffer> offers = allOffers(viewOf(source.snapshot()));
+    const QList<std::pair<QString, Core::VerbKind>> searches{
+        {u"drill node1"_s, DrillPowerLoss}, {u"exercice"_s, DrillQuorumLoss},
+        {u"stonith node2"_s, Fence},        {u"move 100"_s, Migrate},
+        {u"standby"_s, Maintenance},        {u"reboot node1"_s, RebootNode}};
+    for (const auto &search : searches) {
+        const auto isFound = [&search](const ActionOffer &offer) {
+            return offer.verb.kind == search.second
+                && std::ranges::any_of(searchNamesOf(offer), [&search](const QString &name) {
+                       return CommandPalette::matches(name, search.first);
+                   });
+        };
+        QVERIFY2(std::ranges::any_of(offers, isFound), qPrintable(search.first));
+    }
 }
 
 BINOME_TEST(TstCommandPalette)

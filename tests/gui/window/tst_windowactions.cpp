@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/window/panel.h"
 #include "gui/window/windowactions.h"
 #include "tests/testmain.h"
 
@@ -16,6 +17,7 @@ class TstWindowActions : public QObject
 private slots:
     void aNoteIsShownWhileTheActionIsEnabled();
     void theShortcutOfABlockedActionShowsWhy();
+    void thePagesAreNumberedAsInTheSidebar();
 };
 
 void TstWindowActions::aNoteIsShownWhileTheActionIsEnabled()
@@ -57,6 +59,19 @@ void TstWindowActions::theShortcutOfABlockedActionShowsWhy()
     QTest::keyClick(&window, Qt::Key_M, Qt::ControlModifier);
     QCOMPARE(refused.size(), 1);
     QCOMPARE(migrated.size(), 1);
+}
+
+void TstWindowActions::thePagesAreNumberedAsInTheSidebar()
+{
+    QWidget window;
+    WindowActions actions(&window);
+    int number = 0;
+    for (const Panel &panel : Panel::all()) {
+        if (!panel.tabOf && ++number <= 9)
+            QCOMPARE(actions.action(actionOfPanel(panel.id))->shortcut(),
+                     QKeySequence(QStringLiteral("Ctrl+%1").arg(number)));
+    }
+    QVERIFY(number >= 9);
 }
 
 BINOME_TEST(TstWindowActions)
