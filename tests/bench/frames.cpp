@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The frame time of each page at 1280x800 with 100 guests, while a resync and a migration run.
+// The frame time of each page at 1280x800 with 1,000 guests, while a resync and a migration run.
 // Every frame has a new snapshot; a real cluster sends two a second.
+// Usage: bench_frames [GUESTS]
 #include "gui/base/theme.h"
 #include "gui/window/mainwindow.h"
 #include "tests/bench/asked.h"
@@ -20,11 +21,10 @@ using SampleCluster::node;
 
 namespace
 {
-constexpr int guestCount = 100;
 constexpr int framesPerPage = 100;
 constexpr int migrating = 100;
 
-ClusterSnapshot busyCluster()
+ClusterSnapshot busyCluster(int guestCount)
 {
     ClusterSnapshot snapshot = SampleCluster::resyncing();
     const auto existing = int(guestsOf(snapshot).size());
@@ -75,7 +75,8 @@ int main(int argc, char **argv)
     QApplication app(argc, argv);
     Gui::Theme theme;
     theme.applyTo(app);
-    const ClusterSnapshot cluster = busyCluster();
+    const ClusterSnapshot cluster
+        = busyCluster(app.arguments().value(1, QStringLiteral("1000")).toInt());
     ResyncSource source(cluster);
     Gui::MainWindow window(theme);
     window.addCluster(QStringLiteral("pve-ha"), source);

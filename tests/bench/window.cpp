@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Measures the window off screen: the time from process start to the first painted topology, the
 // main-thread cost of a published snapshot with four clusters open, the time from a lab command to
-// the painted change over real SSH, and the program's resource use while the lab is idle.
+// the painted change over real SSH, and the program's resource use with one idle cluster and with
+// twenty.
 // Usage: bench_window [CHANGES [QUIET-SECONDS]]
+#include "core/base/wholefile.h"
 #include "core/config/clusterprofile.h"
 #include "core/config/profilefile.h"
 #include "core/session/session.h"
@@ -21,6 +23,8 @@
 #include <QApplication>
 #include <QElapsedTimer>
 #include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
@@ -35,6 +39,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+constexpr int manyClusters = 20;
+
 // The fields of /proc/PROCESS/stat, from the third one on; see proc(5).
 QList<QByteArray> procStatFields(const QString &process)
 {
@@ -153,6 +159,30 @@ void measurePublishing(int turns)
     printTimings("main thread, the events and painting after that", painted, 16);
 }
 
+void measureSwitching()
+{
+    Gui::Theme theme;
+    Gui::MainWindow window(theme);
+    std::vector<std::unique_ptr<SampleCluster::Source>> sources;
+    for (int i = 0; i < manyClusters; ++i) {
+        sources.push_back(std::make_unique<SampleCluster::Source>(
+            i % 2 == 0 ? SampleCluster::resyncing() : SampleCluster::fencedNode2()));
+        window.addCluster(u"cluster%1"_s.arg(i), *sources.back());
+    }
+    window.resize(1280, 800);
+    window.show();
+    QList<double> taken;
+    for (int turn = 0; turn < 3 * manyClusters; ++turn) {
+        QTest::qWait(30);
+        QElapsedTimer timer;
+        timer.start();
+        window.setCurrentCluster(u"cluster%1"_s.arg(turn % manyClusters));
+        window.repaint();
+        taken << double(timer.nsecsElapsed()) / 1e6;
+    }
+    printTimings("switching between twenty clusters", taken, 100);
+}
+
 bool isNode2Diskless(const SnapshotPtr &snapshot)
 {
     const auto drbd = snapshot->machines.value(NodeName(u"node2"_s)).drbd;
@@ -210,10 +240,28 @@ double residentMiB(const QString &process)
     return procStatFields(process).value(21).toDouble() * double(sysconf(_SC_PAGESIZE)) / (1 << 20);
 }
 
-// Runs the real program with its own settings, because this process has already run benchmarks.
-bool measureIdleProgram(const BenchLab &lab, int seconds)
+// Each copy has its own name, and so its own connections and files.
+QStringList copiesOfProfile(const BenchLab &lab, int count)
 {
-    constexpr int warmingUp = 20; // seconds: connections, first snapshots, one-time reads
+    QFile original(lab.folder() + u"/profile.json"_s);
+    if (!original.open(QIODevice::ReadOnly))
+        return {};
+    QJsonObject profile = QJsonDocument::fromJson(original.readAll()).object();
+    QStringList files;
+    for (int i = 0; i < count; ++i) {
+        profile[u"name"] = u"cluster%1"_s.arg(i);
+        files << u"%1/copy%2.json"_s.arg(lab.folder()).arg(i);
+        if (!writeAtomically(files.last(), QJsonDocument(profile).toJson()))
+            return {};
+    }
+    return files;
+}
+
+// Runs the real program with its own settings, because this process has already run benchmarks.
+bool measureIdleProgram(const BenchLab &lab, int clusters, int seconds)
+{
+    const int warmingUp
+        = 20 + 2 * clusters; // seconds: connections, first snapshots, one-time reads
     const QTemporaryDir home;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const char *folder : {"BINOME_DATA", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"})
@@ -221,7 +269,7 @@ bool measureIdleProgram(const BenchLab &lab, int seconds)
     QProcess program;
     program.setProcessEnvironment(environment);
     program.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    program.start(Testing::program("binome"), {lab.folder() + u"/profile.json"_s});
+    program.start(Testing::program("binome"), copiesOfProfile(lab, clusters));
     if (!program.waitForStarted() || program.waitForFinished(warmingUp * 1000))
         return false;
     const QString process = QString::number(program.processId());
@@ -230,9 +278,12 @@ bool measureIdleProgram(const BenchLab &lab, int seconds)
         return false;
     const double share = 100 * (processorSeconds(process) - before) / seconds;
     const double resident = residentMiB(process);
-    std::printf("%-58s %.2f %% of a core%s, %.0f MiB resident%s\n", "window on a quiet lab", share,
-                targetText("< 0.5 %", share < 0.5).constData(), resident,
-                targetText("< 100 MiB", resident < 100).constData());
+    const bool isOne = clusters == 1;
+    std::printf(
+        "%-58s %.2f %% of a core%s, %.0f MiB resident%s\n",
+        isOne ? "window on a quiet lab" : "window on twenty quiet clusters", share,
+        targetText(isOne ? "< 0.5 %" : "< 5 %", share < (isOne ? 0.5 : 5)).constData(), resident,
+        targetText(isOne ? "< 100 MiB" : "< 250 MiB", resident < (isOne ? 100 : 250)).constData());
     program.terminate();
     program.waitForFinished();
     return true;
@@ -280,10 +331,13 @@ int main(int argc, char **argv)
     QApplication app(argc, argv);
     startToPainted();
     measurePublishing(200);
+    measureSwitching();
     const QStringList arguments = QCoreApplication::arguments();
+    const int quietSeconds = arguments.value(2, u"60"_s).toInt();
     const BenchLab lab;
     if (!eventsToPixels(lab, arguments.value(1, u"20"_s).toInt())
-        || !measureIdleProgram(lab, arguments.value(2, u"60"_s).toInt())) {
+        || !measureIdleProgram(lab, 1, quietSeconds)
+        || !measureIdleProgram(lab, manyClusters, quietSeconds)) {
         std::fprintf(stderr, "the lab did not start or its cluster was not seen\n");
         return 1;
     }
