@@ -22542,6 +22542,10 @@
         <source>Guest %1 is down</source>
         <translation>VM %1 indisponible</translation>
     </message>
+    <message>
+        <source>a disk is missing; keep these in place: %1</source>
+        <translation>un disque manque&#xa0;; laissez ceux-ci en place&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -23195,6 +23199,18 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>No alert can be delivered</source>
         <translation>Aucune alerte ne peut être envoyée</translation>
     </message>
+    <message>
+        <source>The sample watcher has stopped</source>
+        <translation>Le service de surveillance d’exemple s’est arrêté</translation>
+    </message>
+    <message>
+        <source>A sample watcher runs on this computer</source>
+        <translation>Un service de surveillance d’exemple tourne sur ce poste</translation>
+    </message>
+    <message>
+        <source>Cause a failure to see its alerts. It writes them to %1.</source>
+        <translation>Provoquez une panne pour voir ses alertes. Il les écrit dans %1.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AllClustersPage</name>
@@ -23637,8 +23653,8 @@ Cliquez pour vous connecter</translation>
         <translation>d MMM HH:mm:ss</translation>
     </message>
     <message>
-        <source>Timestamp</source>
-        <translation>Horodatage</translation>
+        <source>about %1</source>
+        <translation>vers %1</translation>
     </message>
 </context>
 <context>
@@ -24704,10 +24720,6 @@ Cliquez pour vous connecter</translation>
         <translation>Légende et valeurs</translation>
     </message>
     <message>
-        <source>History: %1 of %2 used</source>
-        <translation>Historique&#xa0;: %1 sur %2</translation>
-    </message>
-    <message>
         <source>Left to sync</source>
         <translation>Reste à synchroniser</translation>
     </message>
@@ -24730,6 +24742,10 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>Use the arrow keys to pan, + and - to zoom, and End to return to the current time.</source>
         <translation>Utilisez les flèches pour déplacer la vue, + et - pour zoomer, et Fin pour revenir à l’instant présent.</translation>
+    </message>
+    <message>
+        <source>No resilver was recorded in this time range.</source>
+        <translation>Aucune reconstruction n’a été enregistrée sur cette période.</translation>
     </message>
 </context>
 <context>
@@ -24801,6 +24817,14 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>Resource, interface or guest</source>
         <translation>Ressource, interface ou VM</translation>
+    </message>
+    <message>
+        <source>Longest transfer</source>
+        <translation>Transfert le plus long</translation>
+    </message>
+    <message>
+        <source>All pools</source>
+        <translation>Tous les pools</translation>
     </message>
 </context>
 <context>
@@ -24921,6 +24945,14 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>Replica age</source>
         <translation>Âge du réplica</translation>
+    </message>
+    <message>
+        <source>Transfer time</source>
+        <translation>Durée du transfert</translation>
+    </message>
+    <message>
+        <source>Resilver progress</source>
+        <translation>Avancement de la reconstruction</translation>
     </message>
 </context>
 <context>
@@ -25687,10 +25719,6 @@ Cliquez pour vous connecter</translation>
         <source>This failure has not been tested in a drill yet.</source>
         <translation>Cette panne n’a pas encore été testée.</translation>
     </message>
-    <message>
-        <source>A drill is running. Result expected at %1.</source>
-        <translation>Un test est en cours. Résultat attendu vers %1.</translation>
-    </message>
 </context>
 <context>
     <name>Gui::FailoverPage</name>
@@ -25748,16 +25776,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Aucune action n’est requise pour cette panne.</translation>
     </message>
     <message>
-        <source>Run as a drill</source>
-        <translation>Lancer le test</translation>
-    </message>
-    <message>
         <source>Run as a drill…</source>
         <translation>Lancer le test…</translation>
-    </message>
-    <message>
-        <source>Causes this failure on the training cluster now</source>
-        <translation>Provoque immédiatement cette panne sur le cluster d’entraînement</translation>
     </message>
     <message>
         <source>Opens a plan that causes this failure on the real cluster</source>
@@ -25778,6 +25798,181 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Sequence of events</source>
         <translation>Déroulement</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FormWords</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>Quorum</translation>
+    </message>
+    <message>
+        <source>Membership</source>
+        <translation>Membres</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Fence method</source>
+        <translation>Méthode de fencing</translation>
+    </message>
+    <message>
+        <source>Uses the device</source>
+        <translation>Utilise l’équipement</translation>
+    </message>
+    <message>
+        <source>Device</source>
+        <translation>Équipement</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Disque</translation>
+    </message>
+    <message>
+        <source>Guest</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>Quorum device</source>
+        <translation>Dispositif de quorum</translation>
+    </message>
+    <message>
+        <source>Quorum server</source>
+        <translation>Serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>Lien</translation>
+    </message>
+    <message>
+        <source>Logging</source>
+        <translation>Journalisation</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Expected votes</source>
+        <translation>Votes attendus</translation>
+    </message>
+    <message>
+        <source>One node has quorum (0 or 1)</source>
+        <translation>Quorum à un seul nœud (0 ou 1)</translation>
+    </message>
+    <message>
+        <source>Wait for both at boot (0 or 1)</source>
+        <translation>Attendre les deux nœuds (0 ou 1)</translation>
+    </message>
+    <message>
+        <source>Token timeout (ms)</source>
+        <translation>Délai du jeton (ms)</translation>
+    </message>
+    <message>
+        <source>Consensus timeout (ms)</source>
+        <translation>Délai de consensus (ms)</translation>
+    </message>
+    <message>
+        <source>Transport</source>
+        <translation>Transport</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Votes</translation>
+    </message>
+    <message>
+        <source>Address on link 0</source>
+        <translation>Adresse sur le lien 0</translation>
+    </message>
+    <message>
+        <source>Address on link 1</source>
+        <translation>Adresse sur le lien 1</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Numéro</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Fournisseur</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Type</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Algorithm</source>
+        <translation>Algorithme</translation>
+    </message>
+    <message>
+        <source>Winner of a tie</source>
+        <translation>Gagnant en cas d’égalité</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Action</translation>
+    </message>
+    <message>
+        <source>Delay (s)</source>
+        <translation>Délai (s)</translation>
+    </message>
+    <message>
+        <source>Agent</source>
+        <translation>Agent</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Utilisateur</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mot de passe</translation>
+    </message>
+    <message>
+        <source>IPMI 2.0 (0 or 1)</source>
+        <translation>IPMI 2.0 (0 ou 1)</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>Étiquette</translation>
+    </message>
+    <message>
+        <source>Write interval (s)</source>
+        <translation>Intervalle d’écriture (s)</translation>
+    </message>
+    <message>
+        <source>Missed writes until failure</source>
+        <translation>Écritures manquées avant panne</translation>
+    </message>
+    <message>
+        <source>Master wins (0 or 1)</source>
+        <translation>Le maître l’emporte (0 ou 1)</translation>
+    </message>
+    <message>
+        <source>Starts by itself (0 or 1)</source>
+        <translation>Démarrage automatique (0 ou 1)</translation>
+    </message>
+    <message>
+        <source>Failover domain</source>
+        <translation>Domaine de bascule</translation>
     </message>
 </context>
 <context>
@@ -26615,10 +26810,6 @@ Lancez la lecture ou déplacez le curseur.</translation>
 <context>
     <name>Gui::Inspector</name>
     <message>
-        <source>Evidence</source>
-        <translation>Sortie de la commande</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>Copier</translation>
     </message>
@@ -26975,6 +27166,14 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>Problem</source>
         <translation>Problème</translation>
+    </message>
+    <message>
+        <source>Hide the evidence</source>
+        <translation>Masquer la preuve</translation>
+    </message>
+    <message>
+        <source>Show the evidence</source>
+        <translation>Afficher la preuve</translation>
     </message>
 </context>
 <context>
@@ -28660,6 +28859,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Checksum errors</source>
         <translation>Erreurs de checksum</translation>
+    </message>
+    <message>
+        <source>Missing (%1)</source>
+        <translation>Absent (%1)</translation>
     </message>
 </context>
 <context>
@@ -30882,69 +31085,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     </message>
 </context>
 <context>
-    <name>Gui::Trial</name>
-    <message>
-        <source>Predicted: no outage</source>
-        <translation>Prévu&#xa0;: aucune interruption</translation>
-    </message>
-    <message>
-        <source>Predicted: down for %1 to %2</source>
-        <translation>Prévu&#xa0;: arrêt de %1 à %2</translation>
-    </message>
-    <message>
-        <source>Predicted: restarts</source>
-        <translation>Prévu&#xa0;: redémarrage</translation>
-    </message>
-    <message>
-        <source>Predicted: down until its node rejoins</source>
-        <translation>Prévu&#xa0;: arrêt jusqu’au retour de son nœud</translation>
-    </message>
-    <message>
-        <source>Predicted: stays down</source>
-        <translation>Prévu&#xa0;: reste à l’arrêt</translation>
-    </message>
-    <message>
-        <source>No prediction</source>
-        <translation>Aucune prévision</translation>
-    </message>
-    <message>
-        <source>Measured: no outage</source>
-        <translation>Mesuré&#xa0;: aucune interruption</translation>
-    </message>
-    <message>
-        <source>Measured: down for %1</source>
-        <translation>Mesuré&#xa0;: arrêt de %1</translation>
-    </message>
-    <message>
-        <source>Still down after %1</source>
-        <translation>Toujours à l’arrêt après %1</translation>
-    </message>
-    <message>
-        <source>Drill</source>
-        <translation>Test de bascule</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>En cours</translation>
-    </message>
-    <message>
-        <source>Not as predicted</source>
-        <translation>Différent de la prévision</translation>
-    </message>
-    <message>
-        <source>As predicted</source>
-        <translation>Conforme à la prévision</translation>
-    </message>
-    <message>
-        <source>Failure: %1. The drill has ended.</source>
-        <translation>Panne&#xa0;: %1. Le test est terminé.</translation>
-    </message>
-    <message>
-        <source>Failure: %1. Result expected at %2.</source>
-        <translation>Panne&#xa0;: %1. Résultat attendu vers %2.</translation>
-    </message>
-</context>
-<context>
     <name>Gui::UnreplicatedModel</name>
     <message>
         <source>Guest</source>
@@ -31339,6 +31479,58 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <source>Confirm it is off</source>
         <translation>Confirmer l’arrêt</translation>
     </message>
+    <message>
+        <source>drill test failover</source>
+        <translation>test exercice essai bascule</translation>
+    </message>
+    <message>
+        <source>fence stonith kill</source>
+        <translation>fencing stonith isoler</translation>
+    </message>
+    <message>
+        <source>manual fence override</source>
+        <translation>fencing manuel forcer</translation>
+    </message>
+    <message>
+        <source>migrate move evacuate drain</source>
+        <translation>migrer déplacer évacuer vider</translation>
+    </message>
+    <message>
+        <source>maintenance standby drain</source>
+        <translation>maintenance veille vider</translation>
+    </message>
+    <message>
+        <source>reboot restart reset</source>
+        <translation>redémarrer réinitialiser relancer</translation>
+    </message>
+    <message>
+        <source>shutdown stop halt poweroff</source>
+        <translation>arrêter éteindre couper</translation>
+    </message>
+    <message>
+        <source>start boot poweron</source>
+        <translation>démarrer allumer lancer</translation>
+    </message>
+    <message>
+        <source>update upgrade patch apt</source>
+        <translation>mise à jour mettre à niveau paquets apt</translation>
+    </message>
+    <message>
+        <source>replicate sync</source>
+        <translation>répliquer synchroniser</translation>
+    </message>
+    <message>
+        <source>promote demote</source>
+        <translation>promouvoir rétrograder</translation>
+    </message>
+    <message>
+        <source>cleanup clear error</source>
+        <translation>nettoyer effacer erreur</translation>
+    </message>
+    <message>
+        <source>quorum expected votes</source>
+        <translation>quorum votes attendus</translation>
+    </message>
 </context>
 <context>
     <name>Gui::VolumeModel</name>
@@ -31483,14 +31675,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Failures</source>
         <translation>Pannes</translation>
-    </message>
-    <message>
-        <source>Run as a drill</source>
-        <translation>Lancer le test</translation>
-    </message>
-    <message>
-        <source>Causes this failure on the training cluster now</source>
-        <translation>Provoque immédiatement cette panne sur le cluster d’entraînement</translation>
     </message>
     <message>
         <source>Run as a drill…</source>

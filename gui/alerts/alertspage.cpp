@@ -115,11 +115,27 @@ void AlertsPage::poll()
         m_checks->checkWatcher();
 }
 
+void AlertsPage::setTrainingWatcher(const std::optional<Core::WatcherState> &state,
+                                    const QString &alertFile)
+{
+    m_trainingWatcher = state;
+    m_trainingAlertFile = alertFile;
+    if (isTraining())
+        refresh();
+}
+
+bool AlertsPage::isTraining() const
+{
+    return m_checks && m_checks->spec() && m_checks->spec()->isTraining();
+}
+
 void AlertsPage::refresh()
 {
     m_watcher = m_checks && m_checks->watcher()
         ? m_checks->watcher()->value_or(Core::WatcherState())
         : Core::WatcherState();
+    if (isTraining())
+        m_watcher = m_trainingWatcher.value_or(Core::WatcherState());
     m_targets->setWatcher(m_watcher);
     m_sent->setWatcher(m_watcher);
     if (m_editor && m_editor->isHidden() && m_editor->isSavedIn(Core::alertTargetsOf(m_watcher)))
@@ -143,7 +159,9 @@ void AlertsPage::refresh()
 void AlertsPage::showState()
 {
     const QString name = machine().text();
-    if (!m_checks || (m_checks->spec() && m_checks->spec()->isTraining()))
+    if (isTraining() && m_trainingWatcher)
+        return showTrainingState();
+    if (!m_checks || isTraining())
         return m_state->show(Tone::Neutral, tr("No watcher"),
                              tr("Alerts can be set up only for a real cluster."));
     if (!name.isEmpty() && !m_checks->watcher())
@@ -167,6 +185,17 @@ void AlertsPage::showState()
     m_state->show(
         Tone::Unknown, tr("Watched from %1").arg(name),
         tr("The watcher has not reported its state. It is starting, or needs an upgrade."));
+}
+
+void AlertsPage::showTrainingState()
+{
+    if (!m_watcher.isRunning)
+        return m_state->show(Tone::Bad, tr("The sample watcher has stopped"),
+                             tr("No alert is sent. Its log may show why."));
+    m_state->show(
+        m_watcher.isStatusCurrent ? Tone::Ok : Tone::Unknown,
+        tr("A sample watcher runs on this computer"),
+        tr("Cause a failure to see its alerts. It writes them to %1.").arg(m_trainingAlertFile));
 }
 
 void AlertsPage::showRunningState(const QStringList &unreachable)
@@ -198,11 +227,12 @@ void AlertsPage::showRunningState(const QStringList &unreachable)
 
 void AlertsPage::updateButtons()
 {
-    const bool isSetUp = m_checks
+    const bool isSetUp = m_checks && !isTraining()
         && (m_watcher.indexOfCluster(m_checks->profile().name) >= 0
             || m_watcher.watches(m_checks->profile().name));
     m_setUp->setText(isSetUp ? tr("Move or remove…") : tr("Set up…"));
     m_setUp->setEnabled(m_checks);
+    m_setUp->setVisible(!isTraining());
     m_log->setVisible(!m_watcher.log.isEmpty());
     m_add->setEnabled(isSetUp);
     for (QPushButton *button : std::as_const(m_rowButtons))

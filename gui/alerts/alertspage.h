@@ -29,6 +29,9 @@ public:
 
     void setChecks(Core::SetupChecks *checks); // null for a recording, or if no cluster is open
     void poll(); // reads the watcher again, if the page is visible
+    // The watcher that is shown for the training cluster; unset if none runs.
+    void setTrainingWatcher(const std::optional<Core::WatcherState> &state,
+                            const QString &alertFile);
 
 signals:
     void planRequested(const Core::Planner &planner);
@@ -40,7 +43,9 @@ protected:
 private:
     QLayout *buildTargetButtons();
     void refresh();
+    bool isTraining() const;
     void showState();
+    void showTrainingState();
     void showRunningState(const QStringList &unreachable);
     void updateButtons();
     void showLog();
@@ -51,6 +56,8 @@ private:
     const Theme &m_theme;
     QPointer<Core::SetupChecks> m_checks;
     Core::WatcherState m_watcher; // empty until the watcher has been read
+    std::optional<Core::WatcherState> m_trainingWatcher;
+    QString m_trainingAlertFile;
     Selection m_selection; // a separate selection, because the rows are not cluster subjects
     ActionNotice *m_state;
     QPushButton *m_log;

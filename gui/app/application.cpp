@@ -6,6 +6,7 @@
 #include "core/base/whendone.h"
 #include "core/config/profilefile.h"
 #include "core/monitor/samplehistory.h"
+#include "gui/alerts/alertspage.h"
 #include "gui/app/crashreport.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/svgdrawing.h"
@@ -13,7 +14,6 @@
 #include "gui/tour/tour.h"
 #include "gui/training/exercisepanel.h"
 #include "gui/training/trainingfaults.h"
-#include "gui/training/trial.h"
 #include "gui/window/actionmenus.h"
 #include "gui/window/allclusterspage.h"
 #include "gui/window/welcomepage.h"
@@ -209,7 +209,6 @@ void Application::startTraining(Training::Start start)
             return;
         }
         m_lab.run({});
-        m_window.trial().forget();
     }
     m_training.start(start);
 }
@@ -218,7 +217,10 @@ void Application::openTraining(const QString &profile, Training::Start start)
 {
     const auto open = [this, profile, start] {
         m_window.exercises().setCluster(Training::clusterOf(start));
-        m_window.setTrainingCluster(m_known.open(profile));
+        const QString name = m_known.open(profile);
+        m_window.setTrainingCluster(name);
+        if (!name.isEmpty() && start != Training::Start::Bare)
+            m_trainingWatcher.start(name, profile);
         if (!m_options.demo)
             m_window.showPanel(QStringLiteral("training"));
         else if (start == Training::Start::Bare)
@@ -251,10 +253,15 @@ void Application::connectTraining()
         m_notices.showNotice(sentence);
         endTour();
     });
+    connect(&m_trainingWatcher, &TrainingWatcher::stateRead, &m_window.page().alerts(),
+            &AlertsPage::setTrainingWatcher);
+    connect(&m_window.clusters(), &OpenClusters::listChanged, this, [this] {
+        if (!m_window.clusters().training())
+            m_trainingWatcher.stop();
+    });
     ExercisePanel &exercises = m_window.exercises();
     exercises.setProgram(Training::program());
     connect(&exercises, &ExercisePanel::startRequested, &m_lab, &LabControl::run);
-    connect(&m_window.trial(), &Trial::labStepsRequested, &m_lab, &LabControl::run);
     connect(&exercises, &ExercisePanel::pollingRequested, &m_lab, &LabControl::watch);
     connect(&m_lab, &LabControl::labStatusRead, &exercises, &ExercisePanel::setLabStatus);
     connect(&m_lab, &LabControl::refused, &exercises, &ExercisePanel::showLabError);

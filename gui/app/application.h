@@ -11,6 +11,7 @@
 #include "gui/app/updatewatch.h"
 #include "gui/training/labcontrol.h"
 #include "gui/training/training.h"
+#include "gui/training/trainingwatcher.h"
 #include "gui/window/mainwindow.h"
 
 namespace Gui
@@ -55,6 +56,7 @@ private:
     IncidentAlerts m_alerts{m_window.clusters(), m_settings};
     DesktopNotifier m_notifier;
     Training m_training;
+    TrainingWatcher m_trainingWatcher;
     LabControl m_lab;
     // The secrets that the user has entered.
     const Core::SharedSecrets m_secrets = std::make_shared<Core::SecretCache>();

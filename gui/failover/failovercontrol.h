@@ -15,10 +15,8 @@ class ActionCenter;
 class FailoverPage;
 class JournalModel;
 class TopologyPanel;
-class Trial;
 
-// Opens simulations and starts drills, for the Failover page and for the topology. A drill is a
-// Trial on the Proxmox VE 3 training cluster and a plan on any other. Main thread.
+// Opens simulations and starts drills, for the Failover page and for the topology. Main thread.
 class FailoverControl : public QObject
 {
     Q_OBJECT
@@ -27,14 +25,8 @@ public:
                     const JournalModel &auditLog, QObject *parent);
 
     // Shows the current cluster. Call it for each snapshot and once a second.
-    void show(const QString &name, const ClusterView &view, const ClusterSource &source,
-              bool training);
-    // Returns the inspector's facts for the open simulation, or else for the last trial. Requires
-    // hasFacts().
-    InspectorFacts facts() const;
-    bool hasFacts() const;
-    void dismissFacts(); // ends the simulation, or hides the last trial
-    Trial &trial() const { return *m_trial; }
+    void show(const QString &name, const ClusterView &view, const ClusterSource &source);
+    InspectorFacts facts() const; // of the open simulation
 
 signals:
     void topologyRequested();
@@ -43,20 +35,15 @@ private:
     void simulate(const QList<Core::Failure> &failures);
     void startDrill(const QList<Core::Failure> &failures);
     void openPlan(const Core::Verb &verb);
-    void updateOffers();
     DrillStatus drillStatus(const QList<Core::Failure> &failures) const;
-    DrillStatus trialStatus(const QList<Core::Failure> &failures) const;
     std::optional<Fact> lastDrill(const QList<Core::Failure> &failures) const;
 
     FailoverPage &m_page;
     TopologyPanel &m_topology;
     ActionCenter &m_center;
     const JournalModel &m_auditLog;
-    Trial *m_trial;
     QString m_name;
     ClusterView m_view;
     QPointer<const ClusterSource> m_source;
-    bool m_usesTrials = false;
-    bool m_trialShown = false;
 };
 } // namespace Gui

@@ -105,11 +105,7 @@ void FailureDetails::addFixRow()
 
 void FailureDetails::showDrill(const DrillStatus &drill)
 {
-    const bool trial = drill.offer == DrillStatus::Offer::Trial;
-    m_drill->setVisible(drill.offer != DrillStatus::Offer::None);
-    m_drill->setText(trial ? tr("Run as a drill") : tr("Run as a drill…"));
-    m_drill->setToolTip(trial ? tr("Causes this failure on the training cluster now")
-                              : tr("Opens a plan that causes this failure on the real cluster"));
+    m_drill->setVisible(drill.isOffered);
     m_lastDrill->setText(drill.text);
 }
 
@@ -117,6 +113,8 @@ void FailureDetails::retranslate()
 {
     m_simulate->setText(tr("Show on topology"));
     m_simulate->setToolTip(tr("Simulates this failure without changing the cluster"));
+    m_drill->setText(tr("Run as a drill…"));
+    m_drill->setToolTip(tr("Opens a plan that causes this failure on the real cluster"));
     m_fixTitle->setText(tr("Mitigation"));
     m_sequence->setAccessibleName(tr("Sequence of events"));
     m_sequence->rebuild();

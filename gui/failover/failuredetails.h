@@ -16,9 +16,7 @@ class SequenceView;
 class Theme;
 
 struct DrillStatus {
-    // This enum has no underlying type, because lupdate 6.8 would then miss the class below.
-    enum class Offer { None, Plan, Trial }; // a trial runs on the training cluster
-    Offer offer = Offer::None;
+    bool isOffered = false;
     QString text = {}; // the last result, or why no drill is offered
 };
 

@@ -26,21 +26,18 @@ constexpr int stepDurationMs = 1800; // long enough to read a line
 WhatIf::WhatIf(const Theme &theme, QWidget *parent)
     : QFrame(parent), m_theme(theme), m_scene(new TopologyScene(theme, this)),
       m_view(new SimulationView(*m_scene, this)), m_parts(new PartsEditor(*this)),
-      m_failures(linkButton(this)), m_try(new QPushButton(this)), m_test(new QPushButton(this)),
-      m_end(new QPushButton(this)), m_back(stepButton(-1)), m_forward(stepButton(1)),
-      m_time(new QSlider(Qt::Horizontal, this)), m_line(textLabel())
+      m_failures(linkButton(this)), m_test(new QPushButton(this)), m_end(new QPushButton(this)),
+      m_back(stepButton(-1)), m_forward(stepButton(1)), m_time(new QSlider(Qt::Horizontal, this)),
+      m_line(textLabel())
 {
     setObjectName(QStringLiteral("whatIf"));
     m_failures->setObjectName(QStringLiteral("failures"));
     QMenu *menu = attachDropDownMenu(*m_failures);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillFailureMenu(*menu); });
-    m_try->setObjectName(QStringLiteral("try"));
-    m_try->hide();
     m_test->setObjectName(QStringLiteral("test"));
     m_test->hide();
-    for (QPushButton *button : {m_try, m_test})
-        connect(button, &QPushButton::clicked, this,
-                [this] { emit drillRequested(QList(m_simulated)); });
+    connect(m_test, &QPushButton::clicked, this,
+            [this] { emit drillRequested(QList(m_simulated)); });
     connect(m_end, &QPushButton::clicked, this, &WhatIf::endRequested);
     connect(m_view, &SimulationView::failureClicked, this, &WhatIf::toggle);
     connectParts();
@@ -107,7 +104,7 @@ void WhatIf::buildRows()
     m_time->setPageStep(1);
     m_time->setMaximumWidth(200);
     QLabel *title = withText(textLabel({}, "title"), [] { return tr("Simulation"); });
-    QLayout *head = hbox({{title, 1}, m_failures, m_try, m_test, m_end}, 8, {16, 8, 8, 4});
+    QLayout *head = hbox({{title, 1}, m_failures, m_test, m_end}, 8, {16, 8, 8, 4});
     QLayout *foot = hbox({m_back, {m_time, 1}, m_forward, {m_line, 3}}, -1, {8, 4, 16, 6});
     setLayout(vbox({head, {m_view, 1}, foot}, 0));
 }
@@ -261,7 +258,6 @@ void WhatIf::refresh()
     m_time->setRange(0, last);
     m_time->setValue(m_step);
     m_time->setEnabled(last > 0);
-    m_try->setEnabled(!m_simulated.isEmpty());
     m_test->setEnabled(Core::drillOf(m_simulated).has_value());
     m_back->setEnabled(m_step > 0);
     m_forward->setEnabled(m_step < last);
@@ -330,11 +326,6 @@ void WhatIf::fillFailureMenu(QMenu &menu)
         m_parts->fill(*menu.addMenu(tr("Power supplies and switches")));
 }
 
-void WhatIf::setTrialAvailable(bool tryable)
-{
-    m_try->setVisible(tryable);
-}
-
 void WhatIf::setDrillAvailable(bool testable)
 {
     m_test->setVisible(testable);
@@ -345,8 +336,6 @@ void WhatIf::retranslate()
     m_failures->setText(tr("Failures ▾"));
     m_failures->setToolTip(tr("Select one or more failures"));
     m_failures->setAccessibleName(tr("Failures"));
-    m_try->setText(tr("Run as a drill"));
-    m_try->setToolTip(tr("Causes this failure on the training cluster now"));
     m_test->setText(tr("Run as a drill…"));
     m_test->setToolTip(
         tr("Opens a plan that cuts the power or the network of one node on the real cluster"));

@@ -40,8 +40,7 @@ public:
     TopologyScene &scene() { return *m_scene; }
     SimulationView &view() { return *m_view; }
     PartsEditor &parts() { return *m_parts; }
-    void setTrialAvailable(bool tryable); // offers a drill on the training cluster
-    void setDrillAvailable(bool testable); // offers a drill plan on a real cluster
+    void setDrillAvailable(bool testable);
     void retranslate();
 
 signals:
@@ -71,7 +70,6 @@ private:
     SimulationView *m_view;
     PartsEditor *m_parts;
     QToolButton *m_failures;
-    QPushButton *m_try;
     QPushButton *m_test;
     QPushButton *m_end;
     QToolButton *m_back;

@@ -30,7 +30,6 @@
 #include "gui/timeline/timelinecard.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/exercisepanel.h"
-#include "gui/training/trial.h"
 #include "gui/window/configurations.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/inspectorcard.h"
@@ -131,8 +130,7 @@ void ClusterPage::placeInspector()
         return m_awaitRelease.start();
     const SubjectKind selected = m_selection.subject().kind;
     const Panel &page = *std::ranges::find(Panel::all(), m_pages->current(), &Panel::id);
-    const bool simulating
-        = m_pages->current() == PageStack::overviewId && m_failoverControl->hasFacts();
+    const bool simulating = m_pages->current() == PageStack::overviewId && m_topology.isWhatIf();
     const bool showsInspector = selected == SubjectKind::Verdict || simulating
         || (selected != SubjectKind::Nothing && page.inspects);
     m_inspectorCard->setVisible(showsInspector && (!m_sheet || m_sheet->isHidden()));
@@ -160,7 +158,7 @@ void ClusterPage::connectParts()
     });
     connect(m_inspectorCard, &InspectorCard::closeRequested, this, [this] {
         if (m_selection.subject().kind == SubjectKind::Nothing)
-            m_failoverControl->dismissFacts();
+            m_topology.setWhatIf(false);
         m_selection.select({});
         placeInspector();
     });
@@ -287,7 +285,7 @@ void ClusterPage::showFacts()
         return;
     const Subject &subject = m_selection.subject();
     const bool nothing = subject.kind == SubjectKind::Nothing;
-    if (nothing && m_failoverControl->hasFacts())
+    if (nothing && m_topology.isWhatIf())
         m_inspector->show(m_failoverControl->facts());
     else
         m_inspector->show(inspect(subject, cluster->view, *cluster->source));
@@ -360,17 +358,8 @@ void ClusterPage::connectFailover()
 
 void ClusterPage::refreshFailover()
 {
-    // A drill continues while another cluster is shown.
-    const OpenCluster *training = m_clusters.training();
-    if (training && training->view.snapshot)
-        trial().follow(*training->view.snapshot, training->source->now());
     const OpenCluster &cluster = *m_clusters.current();
-    m_failoverControl->show(cluster.name, cluster.view, *cluster.source, m_clusters.isTraining());
-}
-
-Trial &ClusterPage::trial() const
-{
-    return m_failoverControl->trial();
+    m_failoverControl->show(cluster.name, cluster.view, *cluster.source);
 }
 
 // ---- texts and colours

@@ -35,7 +35,6 @@ class TasksPage;
 class Theme;
 class Timeline;
 class TopologyPanel;
-class Trial;
 struct Panel;
 
 // The current cluster: the incident banner and the verdicts above its pages, and the inspector or
@@ -48,7 +47,7 @@ public:
                 ActionCenter &center, QWidget &window);
 
     void refresh(); // updates the page from the latest view
-    // Shows the facts of the selection, the simulation or the drill.
+    // Shows the facts of the selection or of the simulation.
     void showFacts();
     void retranslate();
 
@@ -70,7 +69,7 @@ public:
     void showIncident(const QString &id); // opens the Incidents page
     void showTask(const QString &upid); // opens the Tasks page with the task's log
     SetupPage &setup() const { return *m_setup; }
-    Trial &trial() const;
+    AlertsPage &alerts() const { return *m_alerts; }
 
 signals:
     void agesRefreshed(); // emitted once a second

@@ -72,7 +72,6 @@ public:
     JournalPanel &journal() { return m_page->journal(); }
     ExercisePanel &exercises() { return m_page->exercises(); }
     FailoverPage &failover() { return m_page->failover(); }
-    Trial &trial() { return m_page->trial(); }
     Configurations &configurations() { return m_page->configurations(); }
     ConfPanel *configuration() const; // the current cluster's panel, or null
     QStringList drafts() const; // clusters whose cluster.conf was changed here and not activated

@@ -10,11 +10,11 @@ if(BUILD_GUI)
     binome_test_folder(windowlab PRECOMPILED binome_gui LIBS binome_app binome_translations PkgConfig::LIBSSH Threads::Threads
         SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 1200
         LABELS windowlab live ENVIRONMENT QT_QPA_PLATFORM=offscreen
-        EXTENDED tst_commissioning tst_predictedfailures tst_wander)
+        EXTENDED tst_commissioning tst_wander)
     if(BINOME_SANITIZE)
         target_compile_definitions(windowlab_tests PRIVATE BINOME_SANITIZED)
     endif()
-    add_dependencies(windowlab_tests binome-lab)
+    add_dependencies(windowlab_tests binome-lab binomectl)
 
     add_executable(alerts_driver alertsdriver.cpp) # for tests/realpair/alerts.sh
     target_precompile_headers(alerts_driver REUSE_FROM binome_gui)

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/config/safefile.h"
 #include "gui/base/storesource.h"
 #include "gui/topology/topologypanel.h"
+#include "gui/training/trainingwatcher.h"
 #include "gui/window/mainwindow.h"
 #include "tests/corelab/openlab.h"
 #include "tests/testmain.h"
@@ -22,6 +24,7 @@ private slots:
     void killedNodeLeavesAndComesBack();
     void aCutPathMakesOnlyOneMachineUnreachable();
     void aCutReplicationLinkIsShownAndStaysSplit();
+    void theSampleWatcherDeliversAnAlert();
 
 private:
     CardFacts card(const QString &machine) const;
@@ -121,6 +124,28 @@ void TstWindowOnLab::aCutReplicationLinkIsShownAndStaysSplit()
             || m_lab->replication(u"node2"_s) == Core::DrbdConnection::StandAlone;
     }));
     QVERIFY(m_lab->within([this] { return replication(u"r1"_s) == Tone::Bad; }));
+}
+
+void TstWindowOnLab::theSampleWatcherDeliversAnAlert()
+{
+    TrainingWatcher watcher;
+    std::optional<Core::WatcherState> state;
+    QString alertFile;
+    connect(&watcher, &TrainingWatcher::stateRead, this,
+            [&](const std::optional<Core::WatcherState> &read, const QString &file) {
+                state = read;
+                alertFile = file;
+            });
+    watcher.start(u"lab"_s, m_lab->folder() + u"/profile.json"_s);
+    QVERIFY(m_lab->within(
+        [&] { return state && state->unreachableMachinesOf(u"lab"_s) == QStringList(); }));
+    QVERIFY(m_lab->lab({u"power-cut"_s, u"node2"_s}));
+    QVERIFY(m_lab->within([&] {
+        return Core::readSmallFile(alertFile).value_or(QByteArray()).contains("node2 lost");
+    }));
+    const QString delivered = alertFile;
+    watcher.stop();
+    QVERIFY(!state && !QFile::exists(delivered));
 }
 
 BINOME_TEST(TstWindowOnLab)

@@ -5,7 +5,6 @@
 #include "gui/training/exercisepanel.h"
 #include "gui/training/training.h"
 #include "gui/training/trainingfaults.h"
-#include "gui/training/trial.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/welcomepage.h"
 #include "tests/gui/fakeaction.h"
@@ -231,7 +230,6 @@ private slots:
         window.show();
         emit window.topology().whatIf().drillRequested(
             {{Core::FailureKind::PowerLoss, Core::NodeName(u"pve1"_s)}});
-        QVERIFY(!window.trial().wasTrialStarted());
         QVERIFY(window.actionCenter().sheet());
     }
 };

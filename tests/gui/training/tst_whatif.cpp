@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/node/lastdrill.h"
 #include "core/plan/verbs.h"
 #include "gui/actions/actionsheet.h"
 #include "gui/actions/journalpanel.h"
@@ -9,7 +10,6 @@
 #include "gui/failover/matrixview.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
-#include "gui/training/trial.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
@@ -191,28 +191,6 @@ private slots:
         desk.whatIf().toggle(node1Hangs);
         desk.whatIf().toggle({FailureKind::QuorumDisk, {}}); // adds a second failure
         QVERIFY(!button->isEnabled());
-        desk.window.setTrainingCluster(u"pve-ha"_s);
-        QVERIFY(!button->isVisible());
-    }
-
-    void theTrainingClusterCanCauseTheFailure()
-    {
-        Desk desk;
-        auto *button = desk.whatIf().findChild<QPushButton *>(u"try"_s);
-        QVERIFY(!button->isVisible()); // on a real cluster
-        desk.window.setTrainingCluster(u"pve-ha"_s);
-        QVERIFY(button->isVisible());
-        QVERIFY(!button->isEnabled()); // no failure is selected yet
-        desk.whatIf().toggle(node1Hangs);
-        QSignalSpy wanted(&desk.window.trial(), &Trial::labStepsRequested);
-        QTest::mouseClick(button, Qt::LeftButton);
-        QCOMPARE(wanted.size(), 1);
-        QVERIFY(!desk.window.topology().isWhatIf()); // the real topology is shown again
-        QCOMPARE(desk.window.inspector().facts().title, u"Drill"_s);
-        desk.window.topology().setWhatIf(true);
-        QVERIFY(!button->isVisible()); // until the failure is repaired
-        desk.window.topology().setWhatIf(false);
-        QCOMPARE(desk.window.inspector().facts().facts.size(), 3);
     }
 
     void theFailoverPageShowsAFailureOnTheTopology()
@@ -242,20 +220,16 @@ private slots:
         QVERIFY(drill->isVisible());
         page.matrix().selectRow(page.matrix().model()->rowCount() - 1); // a BMC fails
         QVERIFY(!drill->isVisible());
+    }
+
+    void theTrainingClusterRunsTheSameDrill()
+    {
+        Desk desk;
         desk.window.setTrainingCluster(u"pve-ha"_s);
-        QVERIFY(drill->isVisible());
-        const QSignalSpy wanted(&desk.window.trial(), &Trial::labStepsRequested);
-        drill->click();
-        QCOMPARE(wanted.size(), 1);
-        QVERIFY(desk.window.topology().view().isVisible());
-        QVERIFY(desk.window.inspector().isVisible());
-        desk.openFailoverPage();
-        QVERIFY(!drill->isVisible()); // only one drill can run at a time
-        desk.source.pass(std::chrono::hours(1));
-        desk.source.publish(withoutQuorumServerVote());
-        QTRY_VERIFY(drill->isVisible());
-        page.matrix().selectRow(page.matrix().model()->rowCount() - 1);
-        QVERIFY(page.findChild<QLabel *>(u"lastDrill"_s)->text().startsWith(u"Last drill"_s));
+        desk.openFailoverPage().findChild<QPushButton *>(u"drill"_s)->click();
+        const auto *sheet = desk.window.findChild<ActionSheet *>();
+        QVERIFY(sheet);
+        QCOMPARE(sheet->plan().verb, Core::drillOf({node1Hangs}));
     }
 
     void aNewSnapshotUpdatesThePrediction()

@@ -191,9 +191,16 @@ std::string statistics(const World &world, Time now)
         const GuestState state
             = instance == guest.on.end() ? GuestState::Stopped : instance->second.state;
         const auto at = static_cast<long long>(world.wallOn(guest.configNode, now)) / 10 * 10;
-        text += stringPrintf("pve2.3-vm/%d:%d:%s:%s:0:%lld:1:0:0:0:0:0:0:0:0:0\n", guest.vmid,
-                             state != GuestState::Stopped, guest.name.c_str(), qemuStateName(state),
-                             at);
+        // The guests that run from the start have run for three days.
+        const Time since = state == GuestState::Stopped ? now : instance->second.since;
+        const long long ran = (now - since).count() / 10'000 * 10 + (since == Time{0}) * 259'200LL;
+        const bool works = state == GuestState::Running || state == GuestState::Booting;
+        const long long memory = static_cast<long long>(guest.memoryMiB) << 20;
+        text += stringPrintf("pve2.3-vm/%d:%lld:%s:%s:0:%lld:1:0.%02d:%lld:%lld:0:0:0:0:0:0\n",
+                             guest.vmid, state == GuestState::Stopped ? 0 : 1 + ran,
+                             guest.name.c_str(), qemuStateName(state), at,
+                             works ? 5 + guest.vmid * 7 % 30 : 0, memory,
+                             memory * (35 + guest.vmid * 13 % 45) / 100);
     }
     return text;
 }
