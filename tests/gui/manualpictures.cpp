@@ -186,10 +186,28 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     savePage(window, folder, "guests", Gui::guestSubject(100));
     for (const char *page : {"nodes", "power"})
         savePage(window, folder, page, Gui::machineSubject(SampleCluster::node(2)));
-    window.showPanel(QStringLiteral("configuration"));
-    require("the validation", [&] { return window.configuration()->isValidated(); });
-    savePage(window, folder, "configuration");
     paintExercise(window, folder);
+}
+
+// A fence delay is added to node1, and its activation awaits the confirmation.
+void paintConfigurationChange(Gui::Theme &theme, const QDir &folder)
+{
+    Measured<ConfSample::Source> source;
+    source.publish(completed(SampleCluster::healthy()));
+    FakeAction::Source actions;
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("pve-ha"), source, &actions);
+    window.resize(narrow);
+    window.show();
+    window.showPanel(QStringLiteral("configuration"));
+    Gui::ConfPanel &panel = *window.configuration();
+    require("the file", [&] { return panel.isOpen() && panel.isValidated(); });
+    panel.setText(ConfSample::fenced(13).replace(R"(<device name="ipmi1"/>)",
+                                                 R"(<device name="ipmi1" delay="15"/>)"));
+    settle();
+    require("the validation", [&] { return panel.isValidated(); });
+    panel.activate();
+    save(window.page(), folder, QStringLiteral("configuration"));
 }
 
 void paintResync(Gui::Theme &theme, const QDir &folder)
@@ -293,6 +311,7 @@ void paintManual(Gui::Theme &theme, const QDir &folder)
     paintIncident(theme, folder);
     paintIncidentsPage(theme, folder);
     paintResync(theme, folder);
+    paintConfigurationChange(theme, folder);
     paintSetup(theme, folder);
     paintPanels(theme, folder);
     paintProxmoxPages(theme, folder);
