@@ -31,10 +31,11 @@ QString subjectOf(const DrbdResource &resource)
 }
 
 // A failed attempt took its time without transferring the data.
-void addTransferTimes(QList<SeriesValue> &values, const PveReplicationRuns &runs)
+void addTransferTimes(QList<SeriesValue> &values, const SentReplicas &sent, const Machine &source)
 {
     QMap<NodeName, double> longest;
-    for (const PveReplicationRun &run : runs) {
+    for (const SentReplicas::Replica &replica : sent.all) {
+        const PveReplicationRun run = lastKnownRunOf(replica.job.guest, source, replica.job.target);
         if (!run.last || run.failures > 0)
             continue;
         const auto seconds = double(run.duration.count());
@@ -178,11 +179,10 @@ QList<SeriesValue> HistorySampler::sample(const ClusterSnapshot &snapshot,
                 addInterface(*to, interface);
         }
         const SentReplicas sent = replicasSentBy(machine);
-        if (!sent.all.isEmpty() && begin(machine, sent.evidence, maxReplicaResultAge))
+        if (!sent.all.isEmpty() && begin(machine, sent.evidence, maxReplicaResultAge)) {
             addReplicaAges(values, sent, now);
-        const PveReplicationRuns *runs = freshFact(machine, machine.pveReplicationRuns);
-        if (runs && begin(machine, machine.pveReplicationRuns.evidence, maxReplicaResultAge))
-            addTransferTimes(values, *runs);
+            addTransferTimes(values, sent, machine);
+        }
         const ZfsPoolReports *pools = freshFact(machine, machine.zfsReports);
         if (pools && begin(machine, machine.zfsReports.evidence, maxPoolResultAge))
             addResilvers(values, machine.name, *pools);

@@ -12,11 +12,6 @@
 #include <QLocale>
 #include <QStandardPaths>
 
-#ifdef Q_OS_LINUX
-#include <csignal>
-#include <sys/prctl.h>
-#endif
-
 namespace Gui
 {
 using namespace Qt::StringLiterals;
@@ -48,16 +43,12 @@ QJsonObject sampleConfiguration(const QString &profile, const QString &alertFile
 TrainingWatcher::TrainingWatcher(QObject *parent) : QObject(parent)
 {
     m_process.setProcessChannelMode(QProcess::MergedChannels);
-#ifdef Q_OS_LINUX
-    m_process.setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGTERM); });
-#endif
     connect(&m_poll, &QTimer::timeout, this, &TrainingWatcher::readState);
 }
 
 TrainingWatcher::~TrainingWatcher()
 {
-    m_process.kill();
-    m_process.waitForFinished();
+    m_process.close();
 }
 
 QString TrainingWatcher::alertFile() const
@@ -81,7 +72,9 @@ void TrainingWatcher::start(const QString &cluster, const QString &profile)
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"BINOME_DATA"_s, folder.path());
         m_process.setProcessEnvironment(environment);
-        m_process.start(program, {u"watch"_s, file}, QIODevice::ReadOnly);
+        // The watcher must not outlive a window that crashes.
+        m_process.start(u"setpriv"_s, {u"--pdeathsig"_s, u"KILL"_s, program, u"watch"_s, file},
+                        QIODevice::ReadOnly);
     } else {
         m_state.log = Core::rendered(written.error().what);
     }
@@ -94,8 +87,7 @@ void TrainingWatcher::stop()
     if (!m_folder)
         return;
     m_poll.stop();
-    m_process.kill();
-    m_process.waitForFinished();
+    m_process.close();
     m_folder.reset();
     emit stateRead(std::nullopt, {});
 }

@@ -33,7 +33,7 @@ private slots:
         const QList<QString> known{
             u"core/action/node/overrideplan.cpp"_s,  u"core/action/verbs/aftermath.cpp"_s,
             u"core/clusterconf/lintfacts.cpp"_s,     u"core/ctl/output/statusjson.cpp"_s,
-            u"core/model/facts/guests.cpp"_s,        u"core/model/facts/membership.cpp"_s,
+            u"core/model/facts/membership.cpp"_s,    u"core/model/facts/pacemakerguests.cpp"_s,
             u"core/model/facts/patch.cpp"_s,         u"core/model/facts/patch.h"_s,
             u"core/model/health/dataproblems.cpp"_s, u"core/model/health/guestproblems.cpp"_s,
             u"core/model/health/nodeproblems.cpp"_s, u"core/model/health/replicationjob.cpp"_s};

@@ -207,7 +207,7 @@ void paintConfigurationChange(Gui::Theme &theme, const QDir &folder)
     settle();
     require("the validation", [&] { return panel.isValidated(); });
     panel.activate();
-    save(window.page(), folder, QStringLiteral("configuration"));
+    save(panel, folder, QStringLiteral("configuration"));
 }
 
 void paintResync(Gui::Theme &theme, const QDir &folder)

@@ -150,7 +150,7 @@ void fillHostsAndState(GuestView &guest, const ClusterSnapshot &snapshot)
         if (machine.kind != MachineKind::Node)
             continue;
         const bool off = isConfirmedOff(machine, snapshot);
-        const std::optional<bool> runs = freshFact(machine, machine.pacemaker) && !off
+        const std::optional<bool> runs = isReportedByPacemaker(machine) && !off
             ? runsAccordingToPacemaker(machine, guest.id, snapshot)
             : runsOn(machine, guest.id, off, snapshot);
         allNodesReported = allNodesReported

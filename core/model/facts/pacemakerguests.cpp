@@ -23,6 +23,11 @@ bool mayHaveRebooted(const NodeName &node, const Machine &reporter)
 }
 } // namespace
 
+bool isReportedByPacemaker(const Machine &node)
+{
+    return freshFact(node, node.pacemaker) != nullptr;
+}
+
 // Every node reports Pacemaker's resources on all nodes, but at different times. Combining two
 // reports could miss a moving guest or count it twice, so only one is used. Pacemaker lists the
 // resources of a lost node as running until it is fenced, even if it is up again.

@@ -6,6 +6,7 @@
 
 namespace Core
 {
+bool isReportedByPacemaker(const Machine &node); // its own status is fresh
 // Where Pacemaker's reports place a resource. Empty if they prove nothing.
 std::optional<bool> runsAccordingToPacemaker(const Machine &node, int id,
                                              const ClusterSnapshot &snapshot);

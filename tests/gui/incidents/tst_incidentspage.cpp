@@ -167,8 +167,9 @@ private slots:
         Desk desk;
         desk.addMonth();
         auto &table = desk.part<TablePanel>();
-        QVERIFY(table.asText().contains(u"BMC, node2\tinferred"));
-        QVERIFY(table.asText().contains(u"corosync, node1\tmeasured"));
+        const QStringList rows = table.asText().split(u'\n');
+        QVERIFY(rows.filter(u"BMC, node2"_s).value(0).startsWith(u"about "));
+        QVERIFY(rows.filter(u"corosync, node1"_s).value(0).contains(QRegularExpression(u"^\\d"_s)));
         table.selectSourceRow(0);
         const auto &evidence = desk.part<QPlainTextEdit>();
         QVERIFY(evidence.isVisible());

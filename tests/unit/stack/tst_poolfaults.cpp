@@ -45,7 +45,7 @@ private slots:
         };
         for (const char *state : {"healthy", "scrubbing", "scrub-paused", "layout", "resilvered"})
             row(state, "");
-        row("degraded", "pool.degraded:tank@pve1", "(UNAVAIL)");
+        row("degraded", "pool.degraded:tank@pve1", "a disk is missing; keep these in place: sdb1");
         row("resilvering", "pool.degraded:tank@pve1", "resilvering, 41 %");
         row("checksum", "pool.disk-errors:tank@pve1", "errors on sd");
         row("corrupted", "pool.corrupted:tank@pve1", "guests: 100, 200");
