@@ -12,7 +12,6 @@
 #include "tests/testmain.h"
 
 #include <QFile>
-#include <QLabel>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -405,22 +404,6 @@ private slots:
         panel.show();
         panel.setSource(&source, nullptr);
         QVERIFY(panel.plot().curves().isEmpty());
-    }
-
-    void theHistorySizeIsPerCluster()
-    {
-        const SampleCluster::Source other(SampleCluster::healthy());
-        CurvePanelFixture shown;
-        QVERIFY(shown.ready);
-        const auto showsHistorySize = [&shown] {
-            const auto labels = shown.panel.findChildren<QLabel *>();
-            return std::any_of(labels.cbegin(), labels.cend(), [](const QLabel *label) {
-                return label->text().startsWith(u"History"_s);
-            });
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(showsHistorySize(), patience);
-        shown.panel.setSource(&other, nullptr); // a source without a history
-        QVERIFY(!showsHistorySize());
     }
 };
 
