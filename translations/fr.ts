@@ -25780,8 +25780,8 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Lancer le test…</translation>
     </message>
     <message>
-        <source>Opens a plan that causes this failure on the real cluster</source>
-        <translation>Ouvre un plan qui provoque cette panne sur le cluster réel</translation>
+        <source>Opens a plan that causes this failure on this cluster</source>
+        <translation>Ouvre un plan qui provoque cette panne sur ce cluster</translation>
     </message>
     <message>
         <source>Show on topology</source>
@@ -31681,8 +31681,8 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <translation>Lancer le test…</translation>
     </message>
     <message>
-        <source>Opens a plan that cuts the power or the network of one node on the real cluster</source>
-        <translation>Ouvre un plan qui coupe l’alimentation ou le réseau d’un nœud du cluster réel</translation>
+        <source>Opens a plan that cuts the power or the network of one node on this cluster</source>
+        <translation>Ouvre un plan qui coupe l’alimentation ou le réseau d’un nœud de ce cluster</translation>
     </message>
     <message>
         <source>Exit simulation</source>

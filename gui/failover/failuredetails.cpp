@@ -114,7 +114,7 @@ void FailureDetails::retranslate()
     m_simulate->setText(tr("Show on topology"));
     m_simulate->setToolTip(tr("Simulates this failure without changing the cluster"));
     m_drill->setText(tr("Run as a drill…"));
-    m_drill->setToolTip(tr("Opens a plan that causes this failure on the real cluster"));
+    m_drill->setToolTip(tr("Opens a plan that causes this failure on this cluster"));
     m_fixTitle->setText(tr("Mitigation"));
     m_sequence->setAccessibleName(tr("Sequence of events"));
     m_sequence->rebuild();

@@ -338,7 +338,7 @@ void WhatIf::retranslate()
     m_failures->setAccessibleName(tr("Failures"));
     m_test->setText(tr("Run as a drill…"));
     m_test->setToolTip(
-        tr("Opens a plan that cuts the power or the network of one node on the real cluster"));
+        tr("Opens a plan that cuts the power or the network of one node on this cluster"));
     m_end->setText(tr("Exit simulation"));
     m_end->setToolTip(tr("Return to the live topology (Esc)"));
     m_back->setAccessibleName(tr("Previous step"));
