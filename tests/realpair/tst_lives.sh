@@ -76,7 +76,14 @@ episode_lan()
 {
     uncounted+='|(of|device|Resolved:) fence-n[12] '
     fault problem "unplug $node" "plug $node switch"
+    [ "$cluster" != inherited ] || wait_for "$patience" reaches_gateway "$node"
     clean_up
+}
+# The ping attribute changes only after its monitor and its dampening, and then moves the group.
+reaches_gateway()
+{
+    like 'value="1"' on "$1" attrd_updater --query --name pingd &&
+        like value=1 on "$1" crm_attribute --type status --node "$1" --name pingd --query
 }
 
 alerts_match() { like "$1" tail -n "+$((announced + 1))" "$world/alerts"; }

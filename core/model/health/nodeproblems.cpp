@@ -316,13 +316,17 @@ std::optional<Problem> NodeAssessment::unresponsiveProblem() const
     problem.kind = ProblemKind::NodeSilent;
     problem.state = VerdictState::Warning;
     problem.summary = Message::tr("%1 unreachable since %2", {m_node.name.text(), *contact.since});
-    problem.nextStep = isConfirmedOff(m_node, m_snapshot)
-        ? Message::tr(
-            "Its BMC reports power off. %1 will detect the failure at about %2 and try to fence it",
-            arguments)
-        : Message::tr("If it has failed, %1 will detect this at about %2 and try to fence it",
-                      arguments);
-    return problem;
+    if (!isConfirmedOff(m_node, m_snapshot)) {
+        problem.nextStep = Message::tr(
+            "If it has failed, %1 will detect this at about %2 and try to fence it", arguments);
+        return problem;
+    }
+    problem.nextStep = Message::tr(
+        "Its BMC reports power off. %1 will detect the failure at about %2 and try to fence it",
+        arguments);
+    // The HA manager still lists its guests as started, but a machine without power runs nothing.
+    const MissingGuests down = strandedGuests();
+    return down.count > 0 ? withOutage(problem, down) : problem;
 }
 
 std::optional<Problem> NodeAssessment::problemReportedByPeer() const

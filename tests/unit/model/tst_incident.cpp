@@ -121,6 +121,18 @@ private slots:
         QVERIFY(!urgentProblem(s, cutAt.addSecs(5))); // waiting for the user, not for the node
     }
 
+    void theGuestsOfANodeWithoutPowerAreDownBeforeTheTokenTimeout()
+    {
+        ClusterSnapshot s = healthy();
+        silence(s, 1);
+        QCOMPARE_NE(urgentProblem(s, cutAt.addSecs(5))->verdict, VerdictKind::Service);
+        const auto off = urgentProblem(withBmc(s, PowerState::Off), cutAt.addSecs(5));
+        QCOMPARE(off->verdict, VerdictKind::Service);
+        QCOMPARE(off->state, VerdictState::Bad);
+        QVERIFY2(inEnglish(off->wording.value_or(Verdict()).reason).contains(u"100"),
+                 qPrintable(inEnglish(off->wording.value_or(Verdict()).reason)));
+    }
+
     void lostQuorumIsReported()
     {
         ClusterSnapshot s = healthy();
