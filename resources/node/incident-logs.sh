@@ -24,21 +24,25 @@ FNR == 1 { made = ""; base = "" }
 /: incremental sync / && (base == "" || $(NF - 2) < base) { base = $(NF - 2) }
 /: end replication job$/ { print "replica " made }
 /: end replication job with error/ { print "replica " base }' "$root"/var/log/pve/replicate/* 2>/dev/null
+# A log that was cut short would pass for a complete one.
+filter() { awk "$@" || kill $$; }
 relevant() {
     echo '=='
     grep -a -n -B 12 -F -e "$fragments" \
-        | awk -v "repeated=$repeated" -v "programs=$programs" -v "faults=$faults" "$thinning" | tail -n 10000
+        | filter -v "repeated=$repeated" -v "programs=$programs" -v "faults=$faults" "$thinning" | tail -n 10000
 }
 # Of the lines that differ only in their numbers, three in ten minutes and the newest 60 are kept.
 symptomatic() {
     echo '=='
-    grep -a -i -E -e "$symptoms" | grep -a -i -v -E -e "$routine" | tail -n 50000 | awk '
+    grep -a -i -E -e "$symptoms" | grep -a -i -v -E -e "$routine" | tail -n 50000 | filter '
     { $0 = substr($0, 1, 400) }
     !match($0, /[0-9][0-9]:[0-9][0-9]:[0-9][0-9]/) { next }
     { period = substr($0, 1, RSTART + 3); shape = substr($0, RSTART + 8) }
     { gsub(/[0-9a-f]*[0-9][0-9a-f]*| /, "", shape) }
     ++often[shape, period] > 3 { next }
-    { slot = shape SUBSEP (count[shape]++ % 60); delete kept[ring[slot]]; ring[slot] = ++total; kept[total] = $0 }
+    { slot = shape SUBSEP (count[shape]++ % 60) }
+    slot in ring { delete kept[ring[slot]] }
+    { ring[slot] = ++total; kept[total] = $0 }
     END { for (i = 1; i <= total; i++) if (i in kept) print "!" kept[i] }' | tail -n 1000
 }
 if [ -z "$root" ] && command -v journalctl >/dev/null; then

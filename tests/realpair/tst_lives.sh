@@ -142,6 +142,9 @@ print(*(kind + ":" + random.choice(["n1", "n2"]) for kind in kinds))' "$seed")
     done
 done
 cat "$world/alerts"
+behaviour "the nodes' own awk reads the logs of these faults to their end"
+"$binomectl" incidents "$world/profile.json" --lang en >"$world/last-output" 2>&1
+fails output_matches 'Cannot read the logs'
 # Both checks depend on polls that are on time, which they are not beside other tests.
 if [ -n "${BINOME_LIVES:-}" ]; then
     behaviour "no incident sends more than three messages"

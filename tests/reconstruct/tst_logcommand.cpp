@@ -3,6 +3,7 @@
 #include "core/incidents/logs/logcommand.h"
 #include "core/parse/clusterlog.h"
 #include "tests/testmain.h"
+#include "tests/unit/toolsinpath.h"
 
 #include <QDir>
 #include <QProcess>
@@ -38,7 +39,8 @@ public:
         QProcess shell;
         shell.start(command.program, command.arguments);
         shell.waitForFinished(120'000);
-        return shell.exitCode() == 0 ? shell.readAllStandardOutput() : QByteArray();
+        const bool succeeded = shell.exitStatus() == QProcess::NormalExit && shell.exitCode() == 0;
+        return succeeded ? shell.readAllStandardOutput() : QByteArray();
     }
     // The age of each event in seconds.
     QList<qint64> ages() const
@@ -72,6 +74,16 @@ class TstLogCommand : public QObject
     Q_OBJECT
 private slots:
     void missingLogsGiveNoEvents() { QCOMPARE(LogFolder().ages(), QList<qint64>()); }
+
+    void aFilterThatDiesFailsTheRead()
+    {
+        const LogFolder node;
+        node.write(u"syslog"_s, node.stamp(5) + membersLine);
+        QVERIFY(!node.output().isEmpty());
+        const Testing::ToolsInPath tools;
+        tools.add("awk", "exit 2");
+        QCOMPARE(node.output(), QByteArray());
+    }
 
     void theLogOfAReplicationNamesTheReplica()
     {

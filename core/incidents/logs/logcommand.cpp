@@ -19,7 +19,7 @@ namespace
 // Filters the output of `grep -n -B`. For lines of other programs, only the timestamps before a
 // boot are kept. A run of retries is cut to its first 30 lines and its last, or a long outage would
 // displace its own beginning. For each kind of fault, 10 lines a minute and the newest 200 are
-// kept.
+// kept. GNU awk 5.2 dies if a subscript is an array element that was never set.
 constexpr auto thinningProgram = R"(
 function flush() { if (held != "") print "+" held; held = "" }
 /^--$/ { n = 0; next }
@@ -30,7 +30,8 @@ match($0, faults) {
     kind = substr($0, RSTART, RLENGTH)
     if (!match($0, /[0-9][0-9]:[0-9][0-9]:/) || ++often[kind, substr($0, 1, RSTART + 4)] > 10) next
     slot = kind SUBSEP (count[kind]++ % 200)
-    delete kept[ring[slot]]; ring[slot] = ++total; kept[total] = $0
+    if (slot in ring) delete kept[ring[slot]]
+    ring[slot] = ++total; kept[total] = $0
     next
 }
 /Linux version / { for (i = 0; i < n && i < 12; i++) print "~" before[i] }
