@@ -20,8 +20,10 @@ Expected<SmartStatus> parseDiskHealth(QByteArrayView text)
             if (word(state) != name)
                 throw cursor.failure(Message::tr("the SMART status of a disk"));
             cursor.skipBlanks();
-            status.disks << SmartDisk{QString::fromUtf8(disk), state,
-                                      QString::fromUtf8(cursor.word())};
+            const QString serial = QString::fromUtf8(cursor.word());
+            cursor.skipBlanks();
+            status.disks << SmartDisk{QString::fromUtf8(disk), state, serial,
+                                      Bytes{std::max(cursor.word().toLongLong(), 0LL)}};
         }
         return status;
     });

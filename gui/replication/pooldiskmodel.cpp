@@ -28,12 +28,13 @@ Row poolDiskRow(const Core::PoolStatus &status, const Core::ZfsDisk &disk,
     using enum Core::VerdictState;
     const Cell state{
         .text = disk.state, .tone = toneOf(isHealthyDisk(disk) ? Ok : Warning), .sign = true};
+    const Core::SmartDisk smart = Core::smartDiskOf(disk, node);
+    const QString size = smart.size == Core::Bytes() ? QString() : Core::sizeText(smart.size);
     // A spare that is in use is listed twice, with different states.
     return {QStringList{status.node.text(), status.pool.name, disk.name, disk.state}.join(u'/'),
             {},
-            {plainCell(Core::isMissingDisk(disk)
-                           ? PoolDiskModel::tr("Missing (%1)").arg(disk.name)
-                           : Words::joined({disk.name, Core::serialNumberOf(disk, node)})),
+            {plainCell(Core::isMissingDisk(disk) ? PoolDiskModel::tr("Missing (%1)").arg(disk.name)
+                                                 : Words::joined({disk.name, smart.serial, size})),
              plainCell(status.pool.name), plainCell(status.node.text()), state,
              errorCountCell(disk.readErrors), errorCountCell(disk.writeErrors),
              errorCountCell(disk.checksumErrors)}};

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Prints "DISK STATE SERIAL" for each physical disk, by its SMART status. STATE is passed, failing,
+# Prints "DISK STATE SERIAL BYTES" for each physical disk, by its SMART status. STATE is passed, failing,
 # unresponsive, asleep, no-tool or unknown. A sleeping disk is not woken. $d is /sys/block.
 #
 # No signal ends a smartctl that waits for a hanging disk. So the disks are queried in parallel, and
@@ -33,7 +33,9 @@ case $(($? & 8)):$report in
 *"-d megaraid,N"*) [ -z "$hidden" ] || exit 0; state=unknown ;;
 *) state=unknown ;;
 esac
-echo "$1 $state $(printf "%s\n" "$report" | sed -n "s/^Serial [Nn]umber: *//p" | tr -cd A-Za-z0-9_-)"'
+serial=$(printf "%s\n" "$report" | sed -n "s/^Serial [Nn]umber: *//p" | tr -cd A-Za-z0-9_-)
+size=$(printf "%s\n" "$report" | sed -En "/^(User|Namespace 1 Size\/)[ ]?Capacity:/ { s/[^:]*:([^[]*).*/\1/p; q; }" | tr -cd 0-9)
+echo "$1 $state $serial${serial:+${size:+ $size}}"'
 for name in $disks $hidden; do
   {
     timeout 20 sh -c "$check" sh "$name"

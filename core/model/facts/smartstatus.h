@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/names.h"
 #include "core/model/facts/statewords.h"
 
 #include <QStringList>
@@ -17,6 +18,7 @@ struct SmartDisk {
     QString name; // "sda", or "bus/0:megaraid,1" behind a controller
     SmartState state = SmartState::Unknown;
     QString serial = {}; // empty if the disk did not report it
+    Bytes size = {}; // 0 if unknown
     friend bool operator==(const SmartDisk &, const SmartDisk &) = default;
 };
 

@@ -33,6 +33,15 @@ QString smartctlOperands(const QString &disk)
     return QString(disk).replace(u':', u" -d "_s);
 }
 
+Message diskReplacementAdvice(const Machine &node, const SmartDisk &disk)
+{
+    const QList<Argument> place{smartctlOperands(disk.name), node.name.text()};
+    if (disk.size == Bytes())
+        return Message::tr("Run “smartctl -a /dev/%1” on %2, and replace the disk", place);
+    return Message::tr("Run “smartctl -a /dev/%1” on %2, and replace the disk (%3)",
+                       place + QList<Argument>{disk.size});
+}
+
 // A disk can get another name at each boot, so its serial number identifies it.
 Problem smartProblem(const Machine &node, const SmartDisk &disk, const char *title,
                      const Message &consequence)
@@ -47,8 +56,7 @@ Problem smartProblem(const Machine &node, const SmartDisk &disk, const char *tit
             .title = message(title, names),
             .consequence = consequence,
             .evidence = {node.smart.evidence},
-            .nextStep = Message::tr("Run “smartctl -a /dev/%1” on %2, and replace the disk",
-                                    {smartctlOperands(disk.name), node.name.text()}),
+            .nextStep = diskReplacementAdvice(node, disk),
             .node = node.name,
             .formerSubject = hasSerial ? QString(disk.name + onNode) : QString()};
 }

@@ -16,7 +16,7 @@ namespace
 // "sdb3 S45NNA0M". A name from /dev/disk/by-id may already contain the serial number.
 QString diskWithSerial(const ZfsDisk &disk, const Machine &node)
 {
-    const QString serial = serialNumberOf(disk, node);
+    const QString serial = smartDiskOf(disk, node).serial;
     return disk.name.contains(serial) ? disk.name : QString(disk.name + u' ' + serial);
 }
 
@@ -41,7 +41,7 @@ bool isMissingDisk(const ZfsDisk &disk)
     return !disk.works() && disk.name.toULongLong() > 0;
 }
 
-QString serialNumberOf(const ZfsDisk &disk, const Machine &node)
+SmartDisk smartDiskOf(const ZfsDisk &disk, const Machine &node)
 {
     static const QRegularExpression device(QStringLiteral(R"(^(sd[a-z]+|nvme\d+n\d+)(p?\d+)?$)"));
     const SmartStatus *smart = freshFact(node, node.smart);
@@ -53,7 +53,7 @@ QString serialNumberOf(const ZfsDisk &disk, const Machine &node)
     for (const SmartDisk &known : smart->disks) {
         if (!known.serial.isEmpty()
             && (known.name == kernelName || disk.name.contains(u'_' + known.serial)))
-            return known.serial;
+            return known;
     }
     return {};
 }

@@ -13,7 +13,8 @@ QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const Machine &node
 Message degradationDetails(const ZfsPoolReport &report, const Machine &node);
 // ZFS lists a disk that it cannot find by an internal number, which tells nobody where it is.
 bool isMissingDisk(const ZfsDisk &disk);
-QString serialNumberOf(const ZfsDisk &disk, const Machine &node); // empty if SMART reports none
+// Its serial number and size. Both are empty if SMART reports no such disk.
+SmartDisk smartDiskOf(const ZfsDisk &disk, const Machine &node);
 // "last scrub: 00:58", "resilvering, 34 % done"; empty if no scan is reported.
 Message scanSummaryOf(const ZfsPoolReport &report);
 } // namespace Core

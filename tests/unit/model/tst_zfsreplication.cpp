@@ -231,10 +231,10 @@ private slots:
                                         {u"sdaa"_s, SmartState::Passed, u"S2"_s},
                                         {u"nvme0n1"_s, SmartState::Passed, u"S3"_s}}};
         const QString online = u"ONLINE"_s;
-        QCOMPARE(serialNumberOf({u"sdaa3"_s, online}, node), u"S2"_s);
-        QCOMPARE(serialNumberOf({u"nvme0n1p3"_s, online}, node), u"S3"_s);
-        QCOMPARE(serialNumberOf({u"ata-Model_S1-part3"_s, u"FAULTED"_s}, node), u"S1"_s);
-        QCOMPARE(serialNumberOf({u"sda3"_s, u"REMOVED"_s}, node), QString());
+        QCOMPARE(smartDiskOf({u"sdaa3"_s, online}, node).serial, u"S2"_s);
+        QCOMPARE(smartDiskOf({u"nvme0n1p3"_s, online}, node).serial, u"S3"_s);
+        QCOMPARE(smartDiskOf({u"ata-Model_S1-part3"_s, u"FAULTED"_s}, node).serial, u"S1"_s);
+        QCOMPARE(smartDiskOf({u"sda3"_s, u"REMOVED"_s}, node).serial, QString());
         const ZfsPoolReport mirror{
             .name = u"tank"_s,
             .disks = {{u"sda3"_s, online}, {u"6061860721600249335"_s, u"UNAVAIL"_s}}};

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/acceptances.h"
+#include "core/model/health/diskproblems.h"
 #include "tests/testmain.h"
 #include "tests/unit/incidents/trackedcluster.h"
 #include "tests/unit/probedpair.h"
@@ -120,6 +121,21 @@ private slots:
                          "*) echo 'try adding -d megaraid,N'; exit 2;; esac");
         pair.probe("disk-health");
         QCOMPARE(pair.problems("disk."), u"disk.failing:Z1X2@pve1"_s);
+    }
+
+    void aFailingDiskIsReportedWithItsSize()
+    {
+        for (const QByteArray line : {"User Capacity:    2,000,398,934,016 bytes [2.00 TB]",
+                                      "Namespace 1 Size/Capacity:   2 000 398 934 016 [2,00 TB]"}) {
+            ProbedPair pair;
+            pair.box.write(u"/sys/block/sda/device"_s, {});
+            pair.box.command(u"smartctl"_s,
+                             "case $* in --scan) exit;; esac\necho 'Serial Number: Z1X2'; echo '"
+                                 + line + "'; exit 8");
+            pair.probe("disk-health");
+            QCOMPARE(logText(failingDiskProblems(pair.snapshot).value(0).nextStep),
+                     u"Run “smartctl -a /dev/sda” on pve1, and replace the disk (1.8 TiB)"_s);
+        }
     }
 
     void onlyAGoodReadingOfTheSameDiskEndsItsFault()
