@@ -3,6 +3,7 @@
 #include "core/session/endpoints.h"
 
 #include "core/config/writtenaddress.h"
+#include "core/setup/replace/newhostkey.h"
 #include "core/transport/sshdestination.h"
 
 #include <algorithm>
@@ -68,6 +69,7 @@ SshEndpoint endpointWithJumpHosts(const ProfileMachine &machine, const ClusterPr
                                   QList<NodeName> behind)
 {
     SshEndpoint endpoint = directEndpoint(machine);
+    endpoint.confirmedHostKeys = confirmedHostKeysOf(machine);
     endpoint.ownsAlias = !machine.sshAlias.isEmpty() && ownsAlias(machine, profile.machines);
     for (const ProfileMachine &other : profile.machines) {
         if (other.name != machine.name && other.port == machine.port)

@@ -229,7 +229,7 @@ Expected<QByteArray> readKnownHosts(const QString &path)
 }
 
 Expected<void> appendKnownHost(const QString &path, const QString &host, int port,
-                               const HostKey &key)
+                               const HostKey &key, const QList<HostKey> &revoked)
 {
     // Two threads may add a host at once. With only the lock file, the second would wait for a
     // whole polling period.
@@ -245,8 +245,14 @@ Expected<void> appendKnownHost(const QString &path, const QString &host, int por
         return tl::unexpected(text.error());
     if (!text->isEmpty() && !text->endsWith('\n'))
         *text += '\n';
-    const QByteArray line
-        = knownHostsEntryName(host, port) + ' ' + key.type() + ' ' + key.blob.toBase64() + '\n';
+    const auto lineOf = [name = knownHostsEntryName(host, port)](const HostKey &entry) {
+        return QByteArray(name + ' ' + entry.type() + ' ' + entry.blob.toBase64() + '\n');
+    };
+    const QByteArray line = lineOf(key);
+    for (const HostKey &old : revoked) {
+        if (!text->contains("@revoked " + lineOf(old)))
+            *text += "@revoked " + lineOf(old);
+    }
     // Connections that share a jump host all accept its key at the same time.
     return text->contains(line)
         ? Expected<void>()

@@ -47,8 +47,8 @@ QByteArray validLinesFor(const QByteArray &knownHosts, const QString &host, int 
 // be read.
 Expected<QByteArray> readKnownHosts(const QString &path);
 
-// Adds one line, atomically, under a lock shared with other processes; a new file is readable by
-// its owner only. Storage on I/O errors.
+// Adds the key and any revocations, atomically, under a lock shared with other processes; a new
+// file is readable by its owner only. Storage on I/O errors.
 Expected<void> appendKnownHost(const QString &path, const QString &host, int port,
-                               const HostKey &key);
+                               const HostKey &key, const QList<HostKey> &revoked = {});
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/hostrecords.h"
 
+#include "core/base/log.h"
 #include "core/transport/revokedkeys.h"
 #include "core/transport/sshsettings.h"
 
@@ -87,6 +88,25 @@ Expected<bool> HostRecords::verifyKey(const HostKey &key) const
 Expected<void> HostRecords::add(const HostKey &key) const
 {
     return appendKnownHost(m_files.first().path, m_name, m_port, key);
+}
+
+bool HostRecords::replace(const HostKey &key) const
+{
+    if (!checkRevocation(key) || m_files.first().text.contains(key.blob.toBase64()))
+        return false;
+    QList<HostKey> replaced;
+    for (const File &file : m_files) {
+        const Expected<HostKeyCheck> check = checkAgainstKnownHosts(file.text, m_name, m_port, key);
+        if (!check || check->verdict == HostKeyVerdict::Revoked)
+            return false;
+        replaced << check->recorded;
+    }
+    // A full disk must not prevent the connection. The next one replaces the key again.
+    if (const Expected<void> stored
+        = appendKnownHost(m_files.first().path, m_name, m_port, key, replaced);
+        !stored)
+        qCWarning(lcSsh).noquote() << logText(stored.error().what);
+    return true;
 }
 
 Error HostRecords::hostKeyMismatchError(const File &file, const HostKey &key,

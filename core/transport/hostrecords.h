@@ -19,6 +19,9 @@ public:
     // HostKeyChanged, naming the file, if the key is revoked or the files have only other keys.
     Expected<bool> verifyKey(const HostKey &key) const;
     Expected<void> add(const HostKey &key) const; // writes to Binôme's own file
+    // Like add(), and revokes the host's other keys, so that the old system is refused if it boots
+    // again. Returns false if the key is revoked, or is stored for another machine.
+    bool replace(const HostKey &key) const;
 
 private:
     struct File {

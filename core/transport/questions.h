@@ -17,7 +17,8 @@ struct HostKeyQuestion {
     QString keyType; // "ssh-ed25519"
     QString sha256; // "SHA256:..." as OpenSSH prints it
     QString md5; // "aa:bb:...", the only form that OpenSSH before 6.8 prints
-    // There is no prompt for a changed key: the connection fails with HostKeyChanged.
+    // There is no prompt for a changed key: the connection fails with HostKeyChanged, unless the
+    // key is among SshEndpoint::confirmedHostKeys.
 };
 
 // BmcPassword requests the password of the machine's BMC rather than an SSH secret. It is used when

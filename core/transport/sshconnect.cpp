@@ -162,10 +162,11 @@ Expected<void> verifyServerHostKey(const SshEndpoint &endpoint, const HostRecord
     if (!key)
         return tl::unexpected(key.error());
     const Expected<bool> known = records.verifyKey(*key);
+    if (known.value_or(false)
+        || (endpoint.confirmedHostKeys.contains(key->sha256()) && records.replace(*key)))
+        return {};
     if (!known)
         return tl::unexpected(known.error());
-    if (*known)
-        return {};
     return confirmHostKeyWithUser(endpoint, records, *key, worker);
 }
 

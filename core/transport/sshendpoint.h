@@ -44,6 +44,8 @@ struct SshEndpoint {
     bool ownsAlias = false;
     // Hosts of the cluster's other machines. An alias must not resolve to them.
     QStringList otherHosts = {};
+    // Fingerprints that the user has confirmed. Such a key replaces the stored ones.
+    QStringList confirmedHostKeys = {};
 };
 
 // A connection error for this endpoint. In the message, %1 is its host and %2 its port.

@@ -13,7 +13,7 @@ namespace Watch
 {
 struct WatchedClusterConfig {
     Core::ClusterProfile profile; // always with the read-only role
-    QStringList hostKeys = {}; // fingerprints of unknown host keys to accept
+    QStringList hostKeys = {}; // fingerprints of unknown or changed host keys to accept
     QString password = {}; // for the SSH login or its key
     QMap<Core::NodeName, QString> bmcPasswords = {};
 };

@@ -5,6 +5,7 @@
 #include "core/incidents/incidentexchange.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/health/jobs.h"
+#include "core/setup/replace/newhostkey.h"
 #include "core/setup/setuphistory.h"
 #include "core/watch/clustermetrics.h"
 
@@ -21,10 +22,21 @@ constexpr int recoveriesPerPasswordAttempt = 4;
 constexpr std::chrono::seconds heldAlertsInterval{3};
 constexpr Gauge incidentsStored{"binome_incidents_stored",
                                 "Whether the watcher can write the incident file of the cluster."};
+
+// hostKeys also decides for a node that was reinstalled.
+ClusterProfile profileWithHostKeys(const WatchedClusterConfig &config)
+{
+    ClusterProfile profile = config.profile;
+    for (ProfileMachine &machine : profile.machines) {
+        if (machine.kind == ProfileMachineKind::Node)
+            confirmHostKeys(machine, config.hostKeys + confirmedHostKeysOf(machine));
+    }
+    return profile;
+}
 } // namespace
 
 WatchedCluster::WatchedCluster(WatchedClusterConfig config, Outbox &outbox)
-    : m_config(std::move(config)), m_session(m_config.profile),
+    : m_config(std::move(config)), m_session(profileWithHostKeys(m_config)),
       m_announcer(m_config.profile.name, outbox, QDateTime::currentDateTimeUtc())
 {
     const IncidentStore &incidents = m_session.monitor().incidents();

@@ -29,6 +29,7 @@ private slots:
     void anAcceptedKeyThatCannotBeStoredIsConfirmedAgain();
     void declinedHostKeyIsNotRemembered();
     void changedHostKeyFailsWithoutAPrompt();
+    void aConfirmedFingerprintReplacesAndRevokesTheOldKey();
     void otherRecordedKeyTypeStopsTheLogin();
     void brokenKnownHostsStopsTheLogin();
     void recordedKeyTypeIsPreferred();
@@ -105,6 +106,38 @@ void TstSshHostKeys::changedHostKeyFailsWithoutAPrompt()
         QVERIFY2(errorText().contains(key.sha256()), qPrintable(errorText()));
     }
     QVERIFY2(errorText().contains(m_knownHosts), qPrintable(errorText())); // the file to fix
+}
+
+void TstSshHostKeys::aConfirmedFingerprintReplacesAndRevokesTheOldKey()
+{
+    SshServer server;
+    SshServer before;
+    const auto fingerprintOf = [](const SshServer &one) {
+        return HostKey{QByteArray::fromBase64(one.hostKeyLine().split(' ').at(1))}.sha256();
+    };
+    const QByteArray host = "[127.0.0.1]:" + QByteArray::number(server.port()) + ' ';
+    const QByteArray old = host + before.hostKeyLine() + '\n';
+    const auto isAccepted = [&](const QStringList &confirmed) {
+        SshEndpoint endpoint = endpointOf(server);
+        endpoint.confirmedHostKeys = confirmed;
+        m_answers = decltype(m_answers){QStringLiteral("right")};
+        connectTo(endpoint);
+        return m_session->state() == TransportState::Ready;
+    };
+    QVERIFY(fill(m_knownHosts, old));
+    QVERIFY(!isAccepted({fingerprintOf(before)}));
+    QCOMPARE(contents(m_knownHosts), old);
+    QVERIFY(isAccepted({fingerprintOf(server)}));
+    QVERIFY(contents(m_knownHosts).contains("@revoked " + old));
+    QVERIFY(isAccepted({}));
+
+    // Neither the old system nor the other node can take the place of the new one.
+    const QByteArray own = server.hostKeyLine() + '\n';
+    for (const QByteArray &line : QByteArrayList{"@revoked " + host + own, "node2 " + own}) {
+        QVERIFY(fill(m_knownHosts, old + line));
+        QVERIFY2(!isAccepted({fingerprintOf(server)}), line);
+    }
+    QCOMPARE(m_hostKeys.size(), 0);
 }
 
 void TstSshHostKeys::otherRecordedKeyTypeStopsTheLogin()
