@@ -135,6 +135,16 @@ Message failoverTestResultText(const FailoverProof &proof)
                          : Message::tr("Longest outage: %1.", {*proof.outage});
 }
 
+// A proof says nothing about a machine that was installed after it.
+bool predatesMachine(const IncidentRecord &incident, const QJsonObject &settingsNow)
+{
+    const QJsonObject &then = incident.before.settings;
+    return std::ranges::any_of(then.keys(), [&](const QString &group) {
+        return group.startsWith(u"machine ") && settingsNow.contains(group)
+            && then[group] != settingsNow[group];
+    });
+}
+
 std::optional<bool> haveSettingsChanged(const QJsonObject &then, const QJsonObject &now)
 {
     std::optional<bool> changed;
@@ -160,6 +170,11 @@ QJsonObject failoverSettingsOf(const ClusterSnapshot &snapshot)
             services << service.name.text();
         digests.insert(u"services"_s, settingsDigest(services));
     }
+    for (const Machine &node : snapshot.machines) {
+        const std::optional<HostSettings> &host = node.hostSettings.value;
+        if (node.kind == MachineKind::Node && host && !host->machineId.isEmpty())
+            digests.insert(u"machine "_s + node.name.text(), host->machineId);
+    }
     return digests;
 }
 
@@ -180,7 +195,8 @@ std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
         = firstOf(incidents, [&requestedFailure](const IncidentRecord &candidate) {
               return failureTestedBy(candidate) == requestedFailure;
           });
-    if (failures.size() != 1 || !incident || !isCoveredByDrill(requestedFailure, snapshot))
+    if (failures.size() != 1 || !incident || !isCoveredByDrill(requestedFailure, snapshot)
+        || predatesMachine(*incident, failoverSettingsOf(snapshot)))
         return std::nullopt;
     return FailoverProof{.at = incident->from,
                          .isDrill = !incident->drill.isEmpty(),
@@ -224,10 +240,12 @@ Problems untestedFailoverProblems(const QList<IncidentRecord> &incidents, const 
     const GuestView *guest = firstOf(view.guests, [](const GuestView &item) {
         return item.highlyAvailable && !item.hosts.isEmpty();
     });
-    const auto isRecentFailover = [since = now.addYears(-1)](const IncidentRecord &incident) {
-        return incident.type == IncidentType::NodeFailure && incident.from > since
-            && !isOrderlyLeave(incident) && hasFailedOver(incident);
-    };
+    const auto isRecentFailover
+        = [&view, since = now.addYears(-1)](const IncidentRecord &incident) {
+              return incident.type == IncidentType::NodeFailure && incident.from > since
+                  && !isOrderlyLeave(incident) && hasFailedOver(incident)
+                  && !predatesMachine(incident, failoverSettingsOf(*view.snapshot));
+          };
     if (!guest || std::ranges::any_of(incidents, isRecentFailover))
         return {};
     return {{.kind = ProblemKind::FailoverUntested,

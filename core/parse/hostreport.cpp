@@ -37,6 +37,8 @@ void readHostSetting(const Lines &lines, HostSettings &host)
         host.leasedAddresses << value;
     else if (name == u"unattended")
         host.unattendedPackages << value;
+    else if (name == u"machine-id")
+        host.machineId = value;
     else if (name == u"libvirt-guests")
         host.libvirtStopsGuests = true;
     else if (name == u"backing")

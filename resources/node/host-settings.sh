@@ -135,4 +135,6 @@ shadowedInterface
 leasedAddresses
 unattendedUpgrades
 replicatedDisks
+# machine-id(5) asks that the ID itself stay on the machine.
+[ ! -s "$root/etc/machine-id" ] || echo "machine-id $(sha256sum <"$root/etc/machine-id" | cut -c 1-16)"
 echo "checked yes"

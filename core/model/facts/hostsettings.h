@@ -30,6 +30,7 @@ struct HostSettings {
     bool libvirtStopsGuests = false; // libvirt-guests is active or enabled beside Pacemaker
     QList<BackingDisk> backingDisks;
     QList<OpenDisk> openDisks;
+    QString machineId = {}; // changes with each installation; empty if unknown
     friend bool operator==(const HostSettings &, const HostSettings &) = default;
 };
 } // namespace Core

@@ -80,6 +80,25 @@ private slots:
         QVERIFY(!changed().has_value());
     }
 
+    void aReinstalledNodeInheritsNoDrill()
+    {
+        const auto viewWithMachine = [](const QString &id) {
+            ClusterSnapshot snapshot = *provenView().snapshot;
+            snapshot.machines[node(2)].hostSettings.value = HostSettings{.machineId = id};
+            return viewOf(std::make_shared<const ClusterSnapshot>(snapshot));
+        };
+        IncidentRecord drill = plannedLossOfNode1(u"drillPowerLoss"_s);
+        drill.before = incidentTopologyOf(viewWithMachine(u"old"_s), drillTime);
+        for (const QString &id : {u"old"_s, u"new"_s, QString()}) {
+            const ClusterView now = viewWithMachine(id);
+            const bool isProved = id != u"new";
+            QCOMPARE(
+                lastProofOf({{FailureKind::Hang, node(1)}}, {drill}, *now.snapshot).has_value(),
+                isProved);
+            QCOMPARE(untestedFailoverProblems({drill}, now, drillTime).isEmpty(), isProved);
+        }
+    }
+
     void aDrillIsRecommendedAgainAfterAYear()
     {
         const QList incidents{plannedLossOfNode1(u"drillPowerLoss"_s)};
