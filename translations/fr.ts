@@ -19390,6 +19390,7 @@
     </message>
     <message>
         <source>The new disk for the stage replace-disk.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le nouveau disque, pour la phase replace-disk.</translation>
     </message>
     <message>
@@ -22228,6 +22229,7 @@
     </message>
     <message>
         <source>To replace a node, install the new one with the same name and address, remove its old host key, and run binomectl setup CLUSTER apply. Then restore its storage and end its maintenance.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pour remplacer un nœud, installez le nouveau avec le même nom et la même adresse, supprimez l’ancienne clé d’hôte et lancez binomectl setup CLUSTER apply. Restaurez ensuite son stockage et sortez-le de maintenance.</translation>
     </message>
     <message>
@@ -22545,6 +22547,310 @@
     <message>
         <source>a disk is missing; keep these in place: %1</source>
         <translation>un disque manque&#xa0;; laissez ceux-ci en place&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 has no proven good copy of %2, so it cannot be the source. See the Replication page</source>
+        <translation>%1 n’a pas de copie saine vérifiée de %2 et ne peut donc pas servir de source. Consultez la page Réplication</translation>
+    </message>
+    <message>
+        <source>Both nodes may have written to %1. Repair it on the Replication page first</source>
+        <translation>Les deux nœuds ont peut-être écrit sur %1. Réparez d’abord cette ressource sur la page Réplication</translation>
+    </message>
+    <message>
+        <source>%1 is the surviving node. Restore %2 instead</source>
+        <translation>%1 est le nœud survivant. Rétablissez plutôt %2</translation>
+    </message>
+    <message>
+        <source>%1 is held. Restore that node first</source>
+        <translation>%1 est en attente. Rétablissez d’abord ce nœud</translation>
+    </message>
+    <message>
+        <source>The replacement of %1 is not finished. Continue with “Node replacement” on the Setup page, or run “binomectl node CLUSTER restore %1”</source>
+        <translation>Le remplacement de %1 n’est pas terminé. Poursuivez avec «&#xa0;Remplacement de nœud&#xa0;» sur la page Installation, ou lancez «&#xa0;binomectl node CLUSTER restore %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>%1 is a cluster member, but this computer cannot reach it. Restore that connection first</source>
+        <translation>%1 est membre du cluster, mais cet ordinateur ne le joint pas. Rétablissez d’abord cette connexion</translation>
+    </message>
+    <message>
+        <source>No BMC reports that %1 is off, so the job only waits for it. If it is off or hung, power it on or reset it first</source>
+        <translation>Aucune carte IPMI n’indique que %1 est éteint&#xa0;: l’opération ne fait que l’attendre. S’il est éteint ou figé, allumez-le ou réinitialisez-le d’abord</translation>
+    </message>
+    <message>
+        <source>Only a guest under HA can be moved back by this job</source>
+        <translation>Cette opération ne peut ramener qu’une VM en HA</translation>
+    </message>
+    <message>
+        <source>%1 is not proved: %2</source>
+        <translation>%1 n’est pas vérifié&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>HA may use %1 as soon as it has joined</source>
+        <translation>La HA peut utiliser %1 dès qu’il a rejoint le cluster</translation>
+    </message>
+    <message>
+        <source>Restore redundancy with %1</source>
+        <translation>Rétablir la redondance avec %1</translation>
+    </message>
+    <message>
+        <source>the other node is lost</source>
+        <translation>l’autre nœud est perdu</translation>
+    </message>
+    <message>
+        <source>%1 is in service, and no copy of the data is behind</source>
+        <translation>%1 est en service, et aucune copie des données n’est en retard</translation>
+    </message>
+    <message>
+        <source>%1 is StandAlone on %2, possibly after a split brain. Repair it on the Replication page, then resume this job</source>
+        <translation>%1 est StandAlone sur %2, peut-être après un split-brain. Réparez cette ressource sur la page Réplication, puis reprenez l’opération</translation>
+    </message>
+    <message>
+        <source>moving it needs a restart or a lasting constraint</source>
+        <translation>son déplacement exige un redémarrage ou une contrainte durable</translation>
+    </message>
+    <message>
+        <source>%1 was not moved back: %2</source>
+        <translation>%1 n’a pas été ramenée&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not trusted. If the node was reinstalled, give its new fingerprint to “Node replacement” on the Setup page, or to --host-key</source>
+        <translation>La clé d’hôte de %1 n’est pas approuvée. Si le nœud a été réinstallé, indiquez sa nouvelle empreinte dans «&#xa0;Remplacement de nœud&#xa0;» sur la page Installation, ou avec --host-key</translation>
+    </message>
+    <message>
+        <source>%1 has a new system. Continue with “Node replacement” on the Setup page, or run “binomectl node CLUSTER restore %1”</source>
+        <translation>%1 a un nouveau système. Poursuivez avec «&#xa0;Remplacement de nœud&#xa0;» sur la page Installation, ou lancez «&#xa0;binomectl node CLUSTER restore %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>DRBD cannot use the disk of %1. Continue with “Disk replacement” on the Setup page, or run “binomectl node CLUSTER restore %1”</source>
+        <translation>DRBD ne peut pas utiliser le disque de %1. Poursuivez avec «&#xa0;Remplacement de disque&#xa0;» sur la page Installation, ou lancez «&#xa0;binomectl node CLUSTER restore %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>“%1” would interrupt %2. Run Restore redundancy again to review and confirm that</source>
+        <translation>«&#xa0;%1&#xa0;» interromprait %2. Relancez Rétablir la redondance pour examiner et confirmer cette interruption</translation>
+    </message>
+    <message>
+        <source>Wait for %1, and check that it has the same system</source>
+        <translation>Attendre %1 et vérifier qu’il a le même système</translation>
+    </message>
+    <message>
+        <source>Copy the data to %1</source>
+        <translation>Copier les données vers %1</translation>
+    </message>
+    <message>
+        <source>Check the fencing and the storage of %1</source>
+        <translation>Vérifier le fencing et le stockage de %1</translation>
+    </message>
+    <message>
+        <source>Allow guests on %1</source>
+        <translation>Autoriser les VM sur %1</translation>
+    </message>
+    <message>
+        <source>Migrate %1 back to %2, if it can move live</source>
+        <translation>Ramener %1 sur %2, si elle peut migrer à chaud</translation>
+    </message>
+    <message>
+        <source>Afterwards, migrate this guest to NODE if it can move live.</source>
+        <translation>Migrer ensuite cette VM vers NODE si elle peut migrer à chaud.</translation>
+    </message>
+    <message>
+        <source>Restore redundancy after NODE was lost: power it on or rebuild it, copy the data, and return it to service (Pacemaker and Proxmox VE 3).</source>
+        <translation>Rétablir la redondance après la perte de NODE&#xa0;: l’allumer ou le reconstruire, copier les données et le remettre en service (Pacemaker et Proxmox VE 3).</translation>
+    </message>
+    <message>
+        <source>The new size for the stage grow-disk.</source>
+        <translation>La nouvelle taille pour la phase grow-disk.</translation>
+    </message>
+    <message>
+        <source>--size requires the stage grow-disk and GUEST:SIZE, such as vm1:64G</source>
+        <translation>--size exige la phase grow-disk et GUEST:SIZE, par exemple vm1:64G</translation>
+    </message>
+    <message>
+        <source>Enlarge the disk of a running guest that setup created.</source>
+        <translation>Agrandir le disque d’une VM en marche créée par l’installation.</translation>
+    </message>
+    <message>
+        <source>To replace a Debian node, install it with the same name and address, then run binomectl node CLUSTER restore NODE.</source>
+        <translation>Pour remplacer un nœud Debian, installez-le avec le même nom et la même adresse, puis lancez binomectl node CLUSTER restore NODE.</translation>
+    </message>
+    <message>
+        <source>The blank disk that gets the copy.</source>
+        <translation>Le disque vierge qui reçoit la copie.</translation>
+    </message>
+    <message>
+        <source>Run “smartctl -a /dev/%1” on %2, and replace the disk (%3)</source>
+        <translation>Lancez «&#xa0;smartctl -a /dev/%1&#xa0;» sur %2, et remplacez le disque (%3)</translation>
+    </message>
+    <message>
+        <source>Restoration of redundancy not finished</source>
+        <translation>Rétablissement de la redondance inachevé</translation>
+    </message>
+    <message>
+        <source>%1 has a new system, without this cluster&apos;s configuration</source>
+        <translation>%1 a un nouveau système, sans la configuration de ce cluster</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not trusted. It may have been reinstalled</source>
+        <translation>La clé d’hôte de %1 n’est pas approuvée. Il a peut-être été réinstallé</translation>
+    </message>
+    <message>
+        <source>%1 is held</source>
+        <translation>%1 est en attente</translation>
+    </message>
+    <message>
+        <source>%1 has a disk of %2</source>
+        <translation>%1 a un disque de %2</translation>
+    </message>
+    <message>
+        <source>%1 has not grown on %2.</source>
+        <translation>La taille de %1 n’a pas augmenté sur %2.</translation>
+    </message>
+    <message>
+        <source>Make %1 %2 on %3</source>
+        <translation>Passer %1 en %2 sur %3</translation>
+    </message>
+    <message>
+        <source>%1 is not %2 on %3.</source>
+        <translation>%1 n’est pas %2 sur %3.</translation>
+    </message>
+    <message>
+        <source>Grow the disk of %1 to %2</source>
+        <translation>Agrandir le disque de %1 à %2</translation>
+    </message>
+    <message>
+        <source>A disk cannot shrink again. There is no failover for %1 until the new space is in sync. Afterwards, enlarge the partitions inside the guest.</source>
+        <translation>Un disque ne peut plus rétrécir. %1 ne peut pas basculer tant que le nouvel espace n’est pas synchronisé. Agrandissez ensuite les partitions dans la VM.</translation>
+    </message>
+    <message>
+        <source>Extend %1 on both nodes</source>
+        <translation>Étendre %1 sur les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Resize the DRBD resource %1</source>
+        <translation>Redimensionner la ressource DRBD %1</translation>
+    </message>
+    <message>
+        <source>Tell %1 its new size</source>
+        <translation>Indiquer à %1 sa nouvelle taille</translation>
+    </message>
+    <message>
+        <source>New size</source>
+        <translation>Nouvelle taille</translation>
+    </message>
+    <message>
+        <source>Disk growth</source>
+        <translation>Agrandissement de disque</translation>
+    </message>
+    <message>
+        <source>Enlarges the disk of a guest on both nodes while it runs.</source>
+        <translation>Agrandit sur les deux nœuds le disque d’une VM en marche.</translation>
+    </message>
+    <message>
+        <source>Revoke the old migration key on %1</source>
+        <translation>Révoquer l’ancienne clé de migration sur %1</translation>
+    </message>
+    <message>
+        <source>New host key</source>
+        <translation>Nouvelle clé d’hôte</translation>
+    </message>
+    <message>
+        <source>“%1” must be a SHA256 fingerprint, as ssh-keygen -l prints it.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être une empreinte SHA256, telle que l’affiche ssh-keygen -l.</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum. Restore it first.</source>
+        <translation>%1 n’a pas le quorum. Rétablissez-le d’abord.</translation>
+    </message>
+    <message>
+        <source>%1 still has a member named %2, so the old machine is running. Power it off, and make sure that it cannot boot again.</source>
+        <translation>%1 voit encore un membre nommé %2&#xa0;: l’ancienne machine fonctionne. Éteignez-la, et assurez-vous qu’elle ne peut plus démarrer.</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for the old %2 to be fenced. Make sure that it is off, then confirm that it is off.</source>
+        <translation>%1 attend le fencing de l’ancien %2. Assurez-vous qu’il est éteint, puis confirmez son arrêt.</translation>
+    </message>
+    <message>
+        <source>%1 runs %2, and %3 runs %4. Install the same release.</source>
+        <translation>%1 est sous %2, et %3 sous %4. Installez la même version.</translation>
+    </message>
+    <message>
+        <source>If %1 was reinstalled, read its fingerprint on its own console with “ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub”, and enter it as its new host key. If it kept its system, use Restore redundancy.</source>
+        <translation>Si %1 a été réinstallé, lisez son empreinte sur sa propre console avec «&#xa0;ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub&#xa0;», et saisissez-la comme nouvelle clé d’hôte. S’il a gardé son système, utilisez Rétablir la redondance.</translation>
+    </message>
+    <message>
+        <source>No node to replace</source>
+        <translation>Aucun nœud à remplacer</translation>
+    </message>
+    <message>
+        <source>%1 has not joined</source>
+        <translation>%1 n’a pas rejoint le cluster</translation>
+    </message>
+    <message>
+        <source>%1 has no copy of the data</source>
+        <translation>%1 n’a pas de copie des données</translation>
+    </message>
+    <message>
+        <source>%1 stays held until it has what the resources use on %2: %3</source>
+        <translation>%1 reste en attente tant qu’il n’a pas ce que les ressources utilisent sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>Prepare %1 and join it to the cluster</source>
+        <translation>Préparer %1 et l’intégrer au cluster</translation>
+    </message>
+    <message>
+        <source>The old system of %1 holds valid cluster keys. Make sure that it cannot boot again, and keep its data disks.</source>
+        <translation>L’ancien système de %1 détient des clés valides du cluster. Assurez-vous qu’il ne peut plus démarrer, et conservez ses disques de données.</translation>
+    </message>
+    <message>
+        <source>The new machine inherits no test. Afterwards, run a drill on %1, and apply the Alerts stage again if a watcher is installed.</source>
+        <translation>La nouvelle machine n’hérite d’aucun test. Testez ensuite la bascule de %1, et appliquez de nouveau la phase Alertes si un service de surveillance est installé.</translation>
+    </message>
+    <message>
+        <source>Node replacement</source>
+        <translation>Remplacement de nœud</translation>
+    </message>
+    <message>
+        <source>Rebuilds a reinstalled node from the other one. Guests keep running, and none starts there until it is proved.</source>
+        <translation>Reconstruit un nœud réinstallé à partir de l’autre. Les VM continuent de tourner, et aucune n’y démarre avant sa vérification.</translation>
+    </message>
+    <message>
+        <source>Hold %1, so that it takes no guest</source>
+        <translation>Mettre %1 en attente, pour qu’il n’accueille aucune VM</translation>
+    </message>
+    <message>
+        <source>Copy the cluster&apos;s files from %1 to %2</source>
+        <translation>Copier les fichiers du cluster de %1 vers %2</translation>
+    </message>
+    <message>
+        <source>Activate any existing volumes on %1</source>
+        <translation>Activer les éventuels volumes existants sur %1</translation>
+    </message>
+    <message>
+        <source>End the standby of %1, which stays held</source>
+        <translation>Sortir du standby %1, qui reste en attente</translation>
+    </message>
+    <message>
+        <source>Let Pacemaker probe its resources on %1</source>
+        <translation>Laisser Pacemaker sonder ses ressources sur %1</translation>
+    </message>
+    <message>
+        <source>If %1 is held, it takes no guest until you run Restore redundancy again</source>
+        <translation>Si %1 est en attente, il n’accueillera aucune VM avant que vous relanciez Rétablir la redondance</translation>
+    </message>
+    <message>
+        <source>No resource starts on %1 until its data and its fencing are proved</source>
+        <translation>Aucune ressource ne démarre sur %1 avant la vérification de ses données et de son fencing</translation>
+    </message>
+    <message>
+        <source>Run Restore redundancy to finish</source>
+        <translation>Lancez Rétablir la redondance pour terminer</translation>
+    </message>
+    <message>
+        <source>%1 has started to run guests. Run Restore redundancy again</source>
+        <translation>%1 a commencé à exécuter des VM. Relancez Rétablir la redondance</translation>
+    </message>
+    <message>
+        <source>%1 stays held</source>
+        <translation>%1 reste en attente</translation>
     </message>
 </context>
 <context>
@@ -29126,6 +29432,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>Correct line %1 on the Configuration page, then activate the file</source>
         <translation>Corrigez la ligne %1 sur la page Configuration, puis activez le fichier</translation>
     </message>
+    <message>
+        <source>Restore redundancy…</source>
+        <translation>Rétablir la redondance…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ProblemsPage</name>
@@ -31530,6 +31840,14 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>quorum expected votes</source>
         <translation>quorum votes attendus</translation>
+    </message>
+    <message>
+        <source>Restore redundancy</source>
+        <translation>Rétablir la redondance</translation>
+    </message>
+    <message>
+        <source>recover replace rebuild reinstall</source>
+        <translation>récupérer remplacer reconstruire réinstaller</translation>
     </message>
 </context>
 <context>

@@ -29,6 +29,10 @@ constexpr VerbEntry verbEntries[] = {
      Starts::Nothing, Safe::InService},
     {EndMaintenance, "endMaintenance", "node end-maintenance NODE", On::Node,
      Then::MemberAndManager, Starts::HaGuestsOnNode, Safe::InService},
+    {RestoreNode, "restoreNode", "node restore NODE", On::Node, Then::MemberAndManager,
+     Starts::HaGuestsOnNode, Safe::Completed,
+     VerbTraits{.job = JobKind::Restore,
+                .passing = "node.held failover. replication.resync replication.interrupted"}},
     {RebootNode, "rebootNode", "node reboot NODE", On::Node, Then::Member, Starts::HaGuestsOnNode,
      Safe::BootedMember, VerbTraits{.restartsDaemons = true}},
     {ShutDownNode, "shutDownNode", "node shutdown NODE", On::Node, Then::MemberAndPower,
@@ -191,7 +195,7 @@ ExpectedEffect effectOnVerbSubject(const QString &code, EffectEnd end, const Ver
     if (code == u"node.fencing")
         return nodeFenceEffect(verb.node.text());
     ExpectedEffect effect{.codes = {code}, .end = end};
-    if (code.startsWith(u"replication."))
+    if (code.startsWith(u"replication.") && !verb.resource.isEmpty())
         effect.subjects << verb.resource.text().section(u'/', 0, 0);
     else if (verb.vmid != 0 && code != u"failover.noHaGuest")
         effect.guests = verb.guests();

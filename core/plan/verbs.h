@@ -33,6 +33,7 @@ enum class VerbKind : quint8 {
     RestartDaemons, // applies settings that are read only at startup
     RebootNode,
     ShutDownNode,
+    RestoreNode, // brings a lost node back into service, then migrates `moreGuests` to it
     StopBoth, // stops `node` first, then its peer
     ColdStart, // `node`, which was stopped last, starts first
     // Guests

@@ -65,24 +65,52 @@ Step copyKeyStep(const NodeName &from, const NodeName &to)
             verify};
 }
 
-Step startClusterServiceStep(const SetupSpec &spec, const QString &service, const char *readyScript,
-                             const Message &otherwise)
+Step startClusterServiceStep(const QList<NodeName> &nodes, const QString &service,
+                             const char *readyScript, const Message &otherwise)
 {
     QList<MachineCommand> commands;
     QList<StateTest> tests;
-    for (const NodeName &node : spec.nodeNames()) {
+    for (const NodeName &node : nodes) {
         commands.append({node, commandLine({u"systemctl"_s, u"enable"_s, u"--now"_s, service})});
         tests.append({node, visibleScript(readyScript), otherwise});
     }
-    return stepWithStateTests(
-        {.title = Message::tr("Start %1 on both nodes", {service}), .timeout = 5min}, commands,
-        tests);
+    const Message title = nodes.size() > 1
+        ? Message::tr("Start %1 on both nodes", {service})
+        : Message::tr("Start %1 on %2", {service, nodes.first().text()});
+    return stepWithStateTests({.title = title, .timeout = 5min}, commands, tests);
 }
 
 constexpr auto twoMembersScript = R"(corosync-quorumtool -s | grep '^Nodes: *2$')";
 constexpr auto twoOnlineScript
     = R"sh([ "$(crm_mon --output-as=xml -1 | grep -c ' online="true".* type="member"')" = 2 ])sh";
 } // namespace
+
+Step startCorosyncStep(const QList<NodeName> &nodes)
+{
+    return startClusterServiceStep(
+        nodes, u"corosync"_s, twoMembersScript,
+        Message::tr("The nodes do not see each other in corosync. Check that UDP ports 5405 to "
+                    "5412 are open between them."));
+}
+
+Step startPacemakerStep(const QList<NodeName> &nodes)
+{
+    return startClusterServiceStep(nodes, u"pacemaker"_s, twoOnlineScript,
+                                   Message::tr("Pacemaker does not show both nodes online. Check "
+                                               "“journalctl -u pacemaker” on each node."));
+}
+
+std::vector<Step> copyClusterFilesSteps(const SetupState &state, const NodeName &joining)
+{
+    const NodeName &source = state.spec.peerOf(joining).name;
+    std::vector<Step> steps{resetClusterConfigStep(
+        joining, Message::tr("Stop Debian's default cluster on %1", {joining.text()}))};
+    if (state.of(source).has("authkey"))
+        steps.push_back(copyKeyStep(source, joining));
+    steps.push_back(
+        writeStep({joining, corosyncConfPath.toString(), state.of(source).corosyncConf}, {}));
+    return steps;
+}
 
 std::vector<Step> createClusterSteps(const SetupState &state)
 {
@@ -106,16 +134,10 @@ std::vector<Step> createClusterSteps(const SetupState &state)
     for (const NodeName &node : std::as_const(joining))
         steps.push_back(writeStep({node, corosyncConfPath.toString(), conf}, {}));
     // Pacemaker fences a peer that it does not find at startup, so it starts last.
-    steps.push_back(
-        startClusterServiceStep(spec, u"corosync"_s, twoMembersScript,
-                                Message::tr("The nodes do not see each other in corosync. Check "
-                                            "that UDP ports 5405 to 5412 are open between them.")));
+    steps.push_back(startCorosyncStep(spec.nodeNames()));
     if (const NodeName blank = nodeJoiningInStandby(state); !blank.isEmpty())
         append(steps, standbyBeforeJoinSteps(state, blank));
-    steps.push_back(
-        startClusterServiceStep(spec, u"pacemaker"_s, twoOnlineScript,
-                                Message::tr("Pacemaker does not show both nodes online. Check "
-                                            "“journalctl -u pacemaker” on each node.")));
+    steps.push_back(startPacemakerStep(spec.nodeNames()));
     steps.back().info.starts.haGuests
         = state.of(source).has("stored-resources") || state.of(other).has("stored-resources");
     return steps;

@@ -15,13 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-QList<Package> fencePackages(const MachineSurvey &survey)
-{
-    const bool isSplit = survey.value("system") != u"debian 12";
-    return {{isSplit ? "fence-agents-ipmilan" : "fence-agents", "fence_ipmilan"},
-            {"ipmitool", "ipmitool"}};
-}
-
 // The state of a fence device is read on the node that uses it.
 const MachineSurvey &fencerSurveyOf(const SetupState &state, const NodeName &victim)
 {
@@ -31,11 +24,6 @@ const MachineSurvey &fencerSurveyOf(const SetupState &state, const NodeName &vic
 PacemakerStatus surveyedPacemakerStatus(const SetupState &state)
 {
     return state.of(state.spec.nodes[0].name).crmMon.value_or(PacemakerStatus());
-}
-
-bool hasPassedFenceTest(const SetupState &state, const SetupNode &node)
-{
-    return state.of(node.name).value("fence-test") == fenceTestRecord(node);
 }
 
 // Returns true if the fencer could pick another device for the test. A device added after the test
@@ -238,7 +226,7 @@ void planFenceTest(const SetupState &state, const NodeName &victim, ActionPlan &
 {
     plan.title = Message::tr("Test fencing of %1", {victim.text()});
     prepareFenceTest(state, victim, plan);
-    plan.steps = fenceTestSteps(state.spec, victim, state.of(victim).value("boot-id"));
+    plan.steps = fenceTestSteps(state, victim);
 }
 
 void planFencing(const StageRequest &request, ActionPlan &plan)
@@ -268,8 +256,8 @@ void undoFencing(const StageRequest &request, ActionPlan &plan)
 std::vector<Step> allFencingSteps(const SetupSpec &spec)
 {
     std::vector<Step> steps = deviceSteps({spec}, {});
-    append(steps, fenceTestSteps(spec, spec.nodes[1].name, {}));
-    append(steps, fenceTestSteps(spec, spec.nodes[0].name, {}));
+    append(steps, fenceTestSteps({spec}, spec.nodes[1].name));
+    append(steps, fenceTestSteps({spec}, spec.nodes[0].name));
     return steps;
 }
 
@@ -283,6 +271,22 @@ StageConfirmations fenceTestConfirmations(const SetupState &state)
     return untested;
 }
 } // namespace
+
+QList<Package> fencePackages(const MachineSurvey &survey)
+{
+    const bool isSplit = survey.value("system") != u"debian 12";
+    return {{isSplit ? "fence-agents-ipmilan" : "fence-agents", "fence_ipmilan"},
+            {"ipmitool", "ipmitool"}};
+}
+
+// A test by release 1.0 names no machines.
+bool hasPassedFenceTest(const SetupState &state, const SetupNode &node)
+{
+    const MachineSurvey &survey = state.of(node.name);
+    return survey.value("fence-test") == fenceTestRecord(node)
+        && (!survey.has("fence-test-machines")
+            || survey.value("fence-test-machines") == testedMachinesRecord(state));
+}
 
 bool isSetupFenceDevice(const SetupState &state, const NodeName &victim)
 {

@@ -137,6 +137,12 @@ cibadmin --delete --xpath "//primitive[@id='$1']" || exit
 crm_attribute --node "$2" --name binome-fence-test --delete
 rm -f "$3")";
 
+constexpr auto recordFenceTestScript
+    = R"(crm_attribute --node "$1" --name binome-fence-test-machines --update "$3" &&
+crm_attribute --node "$1" --name binome-fence-test --update "$2")";
+constexpr auto forgetProofsScript = R"(for proof in fence-test migration-test drill; do
+  crm_attribute --node "$1" --name "binome-$proof" --delete || exit
+done)";
 constexpr auto hasRebootedScript = R"(! grep -Fx "$1" /proc/sys/kernel/random/boot_id)";
 constexpr auto isOnlineScript
     = R"(crm_mon --output-as=xml -1 | grep -F "<node name=\"$1\"" | grep ' online="true".* unclean="false"')";
@@ -154,6 +160,20 @@ QMap<QString, QString> fenceParameters(const SetupSpec &spec, const NodeName &vi
 QString fenceTestRecord(const SetupNode &victim)
 {
     return u"%1:%2"_s.arg(victim.bmcHost).arg(victim.bmcPort);
+}
+
+QString testedMachinesRecord(const SetupState &state)
+{
+    QStringList machines;
+    for (const NodeName &node : state.spec.nodeNames())
+        machines << node.text() + u':' + state.of(node).value("machine-id");
+    machines.sort();
+    return machines.join(u',');
+}
+
+Command forgetProofsCommand(const NodeName &node)
+{
+    return visibleScript(forgetProofsScript, {node.text()});
 }
 
 Expected<void> checkBmcOwners(const SetupSpec &spec, const QMap<NodeName, BmcIdentity> &identities)
@@ -274,9 +294,9 @@ QList<StateTest> rejoinTests(const NodeName &node, const QString &bootId)
              Message::tr("%1 has rebooted but has not rejoined. Run the Cluster stage.", {name})}};
 }
 
-std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
-                                 const QString &bootId)
+std::vector<Step> fenceTestSteps(const SetupState &state, const NodeName &victim)
 {
+    const SetupSpec &spec = state.spec;
     const NodeName peer = spec.peerOf(victim).name;
     const QString &name = victim.text();
     const QString record = fenceTestRecord(spec.node(victim));
@@ -288,12 +308,10 @@ std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
          .safeState = nodeBootedSafeState(spec, victim),
          .starts = {.haGuests = true, .on = victim}},
         {{peer, commandLine({u"stonith_admin"_s, u"--reboot"_s, name, u"--timeout"_s, u"120"_s})}},
-        rejoinTests(victim, bootId));
+        rejoinTests(victim, state.of(victim).value("boot-id")));
     Step save = stepWithStateTests(
         {.title = Message::tr("Record the test result in the CIB")},
-        {{peer,
-          visibleScript(R"(crm_attribute --node "$1" --name binome-fence-test --update "$2")",
-                        {name, record})}},
+        {{peer, visibleScript(recordFenceTestScript, {name, record, testedMachinesRecord(state)})}},
         {{victim,
           visibleScript(
               R"(crm_attribute --node "$1" --name binome-fence-test --query --quiet | grep -Fx "$2")",

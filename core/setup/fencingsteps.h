@@ -12,6 +12,11 @@ QMap<QString, QString> fenceParameters(const SetupSpec &spec, const NodeName &vi
 // Stored in the CIB after a successful test. A different BMC address requires a new test.
 QString fenceTestRecord(const SetupNode &victim);
 
+// Stored beside that record. The test proves nothing once either machine has been reinstalled.
+QString testedMachinesRecord(const SetupState &state);
+// Removes the results of the node's tests from the CIB.
+Command forgetProofsCommand(const NodeName &node);
+
 // The BMC identity that a node reports locally, and the one that its BMC address returns over the
 // network.
 struct BmcIdentity {
@@ -32,8 +37,7 @@ Step createDeviceStep(const SetupState &state, const NodeName &victim);
 Step removeDeviceStep(const SetupSpec &spec, const NodeName &victim);
 Step enableFencingStep(const NodeName &node);
 // Reboots the victim through the fencer, once, and waits until it has rejoined.
-std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
-                                 const QString &bootId);
+std::vector<Step> fenceTestSteps(const SetupState &state, const NodeName &victim);
 // These tests pass once the node has rebooted and is online in Pacemaker.
 QList<StateTest> rejoinTests(const NodeName &node, const QString &bootId);
 } // namespace Core

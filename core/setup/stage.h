@@ -62,6 +62,7 @@ struct Stage {
     // lupdate 6.8 finds the wrong context for Message::tr in this initializer.
     Message passwordLabel = message(QT_TRANSLATE_NOOP("Core", "BMC password"));
     bool isRepair = false; // not part of the setup: runs only by name, and is hidden if Skipped
+    bool checksAbsentNode = false; // `check` is also called if only one node was surveyed
     bool readsWatcher = false; // its plans need SetupState::watcher
     // What the remaining plans of an unfinished stage can ask for, even while it waits for earlier
     // stages. Null if they need no typed confirmation.

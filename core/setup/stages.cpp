@@ -27,6 +27,9 @@ std::optional<StageReport> unusableSurveyReport(const Stage &stage, const SetupS
     StageReport report{.summary = Message::tr("Not checked")};
     for (const NodeName &node : state.spec.nodeNames()) {
         const Platform *platform = platformNamed(state.of(node).value("platform"));
+        if (!state.surveys.contains(node) && stage.checksAbsentNode
+            && state.surveys.contains(state.spec.peerOf(node).name))
+            continue;
         if (!state.surveys.contains(node))
             report.block("setup.unreachable",
                          Message::tr("%1 could not be checked: %2",
@@ -68,7 +71,7 @@ QString newDiskOperand(const Stage &stage, const SetupSpec &spec)
 {
     for (const SetupNode &node : spec.nodes) {
         const QString disk = node.settings[newDiskSetting()];
-        if (QLatin1StringView(stage.id) == u"replace-disk" && !disk.isEmpty())
+        if (QLatin1StringView(stage.id).startsWith(u"replace-") && !disk.isEmpty())
             return node.name.text() + u':' + disk;
     }
     return {};

@@ -3,6 +3,7 @@
 #include "core/setup/standbyjoin.h"
 
 #include "core/action/steps/testedstep.h"
+#include "core/setup/fencingsteps.h"
 #include "core/setup/reboot.h"
 
 #include <algorithm>
@@ -39,7 +40,8 @@ Step setStandbyFromPeerStep(const NodeName &peer, const NodeName &joining)
         {.title = Message::tr("Put %1 in standby before it joins", {name})},
         {{peer,
           commandLine(QStringList{u"crm_attribute"_s} + attribute
-                      + QStringList{u"--update"_s, u"on"_s})}},
+                      + QStringList{u"--update"_s, u"on"_s})},
+         {peer, forgetProofsCommand(joining)}},
         {{peer, visibleScript(R"(crm_attribute "$@" --query --quiet | grep -x on)", attribute),
           Message::tr("%1 is not in standby", {name})}});
 }

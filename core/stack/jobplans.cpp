@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/jobplans.h"
 
+#include "core/action/node/restoreplan.h"
 #include "core/action/run/jobrecord.h"
 #include "core/action/safety/defaultsafestates.h"
 #include "core/action/safety/safestate.h"
@@ -154,6 +155,14 @@ ActionPlan planJobResumption(const QString &id, const ClusterSnapshot &snapshot)
         return planVerb({VerbKind::ColdStart, nodesOf(snapshot).value(0)}, snapshot);
     if (kind == JobKind::Drill)
         return planEndOfDrill(plan, *job, snapshot);
+    if (kind == JobKind::Restore && verb && verb->kind == VerbKind::RestoreNode) {
+        ActionPlan remaining = planVerb(*verb, snapshot);
+        if (!hasNothingToRestore(remaining))
+            return remaining;
+        note(plan, "job.over", remaining.findings.first().text);
+        addRecordRemoval(plan, *job, snapshot);
+        return plan;
+    }
     block(plan, "job.elsewhere",
           Message::tr("Run “%1” again to resume this job", {MessageList{job->title}}));
     return plan;
@@ -175,6 +184,10 @@ ActionPlan planJobAbandonment(const QString &id, const ClusterSnapshot &snapshot
         warn(plan, "job.stopped",
              Message::tr(
                  "The HA guests that this job stopped will stay stopped until you start them"));
+    if (job->intent.kind == JobKind::Restore)
+        warn(plan, "job.held",
+             Message::tr("If %1 is held, it takes no guest until you run Restore redundancy again",
+                         {job->node.text()}));
     if (job->leavesNodeUnfit)
         warn(plan, "job.unfit",
              Message::tr("%1 may be partly upgraded. Check its packages before it runs guests",

@@ -82,7 +82,10 @@ ActionSheet *ActionCenter::presentPlan(const QString &cluster, const Core::Plann
     const auto it = m_clusters.constFind(cluster);
     if (it == m_clusters.cend())
         return nullptr;
-    ActionSheet *opened = openSheet(cluster, planner, planner(*it->facts->snapshot()));
+    const Core::ActionPlan plan = planner(*it->facts->snapshot());
+    if (m_redirect && m_redirect(plan))
+        return nullptr;
+    ActionSheet *opened = openSheet(cluster, planner, plan);
     if (opened->plan().query)
         offer(*opened, opened->plan());
     return opened;

@@ -48,6 +48,9 @@ public:
 
     // Plans on the current snapshot and replaces the open sheet. Null if the cluster is not open.
     ActionSheet *presentPlan(const QString &cluster, const Core::Planner &planner);
+    // `redirect` returns true if it has shown another page instead of the plan.
+    using Redirect = std::function<bool(const Core::ActionPlan &plan)>;
+    void setRedirect(Redirect redirect) { m_redirect = std::move(redirect); }
     ActionSheet *open(const ActionRecord &record);
     // Opens the sheet of the task, or its audit log entry if it ran in an earlier session.
     void showTask(int id);
@@ -107,5 +110,6 @@ private:
     Core::Planner m_planner; // the planner of the open sheet
     std::optional<Core::ActionPlan> m_queried; // the last provisional plan that was queried
     QPointer<QDialog> m_question;
+    Redirect m_redirect;
 };
 } // namespace Gui

@@ -47,6 +47,17 @@ Core::Verb makeSubjectVerb(const Subject &subject, VerbKind kind)
             {},   {}};
 }
 
+QList<int> guestsAwayFrom(const Core::NodeName &node, const ClusterView &view)
+{
+    QList<int> guests;
+    for (const Core::GuestView &guest : view.guests) {
+        const Core::GuestHome home = view.homes.value(guest.id);
+        if (guest.highlyAvailable && home.node == node && home.isAway())
+            guests << guest.id;
+    }
+    return guests;
+}
+
 // Adds nothing if this type of cluster does not support the action.
 void addOffer(QList<ActionOffer> &offers, const Core::Verb &verb, const ClusterView &view)
 {
@@ -118,8 +129,11 @@ std::optional<ActionOffer> offerOf(Core::VerbKind kind, const Subject &subject,
     return has ? std::optional(offerOf(makeSubjectVerb(subject, kind), view)) : std::nullopt;
 }
 
-ActionOffer offerOf(const Core::Verb &verb, const ClusterView &view)
+ActionOffer offerOf(const Core::Verb &request, const ClusterView &view)
 {
+    Core::Verb verb = request;
+    if (verb.kind == VerbKind::RestoreNode)
+        verb.moreGuests = guestsAwayFrom(verb.node, view);
     return {verb, Core::planVerb(verb, *view.snapshot),
             [verb](const Core::ClusterSnapshot &now) { return Core::planVerb(verb, now); }};
 }

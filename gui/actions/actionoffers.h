@@ -19,7 +19,7 @@ struct ActionOffer {
 // service actions. For a resource: every verb on each of its sides, by node.
 QList<ActionOffer> offersFor(const Subject &subject, const ClusterView &view);
 QList<ActionOffer> allOffers(const ClusterView &view);
-ActionOffer offerOf(const Core::Verb &verb, const ClusterView &view);
+ActionOffer offerOf(const Core::Verb &request, const ClusterView &view);
 // Returns the offer of one verb for the subject, or nullopt if the verb does not apply.
 std::optional<ActionOffer> offerOf(Core::VerbKind kind, const Subject &subject,
                                    const ClusterView &view);

@@ -141,6 +141,8 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::JoinCluster;
     case Core::Remedy::StartCluster:
         return Core::VerbKind::ColdStart;
+    case Core::Remedy::RestoreNode:
+        return Core::VerbKind::RestoreNode;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
     case Core::Remedy::ResumeJob:

@@ -26,6 +26,7 @@ class CommonVerbNames
 public:
     static constexpr NamedVerb all[] = {
         {Fence, QT_TR_NOOP("Fence")},
+        {RestoreNode, QT_TR_NOOP("Restore redundancy")},
         {PowerOn, QT_TR_NOOP("Power on")},
         {PowerOff, QT_TR_NOOP("Power off")},
         {PowerCycle, QT_TR_NOOP("Power cycle")},
@@ -126,6 +127,7 @@ QString VerbNames::searchWords(Core::VerbKind kind)
     static const QList<Synonyms> all{
         {{DrillPowerLoss, DrillNetworkLoss, DrillQuorumLoss}, QT_TR_NOOP("drill test failover")},
         {{Fence}, QT_TR_NOOP("fence stonith kill")},
+        {{RestoreNode}, QT_TR_NOOP("recover replace rebuild reinstall")},
         {{AckFence}, QT_TR_NOOP("manual fence override")},
         {{Migrate, Relocate, EmptyNode}, QT_TR_NOOP("migrate move evacuate drain")},
         {{Maintenance, EndMaintenance}, QT_TR_NOOP("maintenance standby drain")},

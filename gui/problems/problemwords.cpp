@@ -120,6 +120,8 @@ QString remedyText(const Core::Problem &problem)
         return ProblemWords::tr("Force quorum on %1…").arg(problem.node.text());
     case Core::Remedy::PowerOn:
         return ProblemWords::tr("Power on %1…").arg(problem.node.text());
+    case Core::Remedy::RestoreNode:
+        return ProblemWords::tr("Restore redundancy…");
     case Core::Remedy::PowerOff:
         return ProblemWords::tr("Power off %1…").arg(problem.node.text());
     case Core::Remedy::RestartDaemons:

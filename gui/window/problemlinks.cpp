@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/problemlinks.h"
 
+#include "core/action/node/restoreplan.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/jobs.h"
+#include "core/setup/platform.h"
 #include "core/setup/setupjob.h"
 #include "core/stack/jobplans.h"
 #include "gui/actions/actionrecord.h"
@@ -58,6 +60,20 @@ void openStageFix(MainWindow &window, const QString &id)
                                               Core::jobPlanner(*status.stage, *checks->spec()));
     }
 }
+
+// A restoration that needs a new disk or a host key continues where those are entered.
+bool openRestorationStage(MainWindow &window, const Core::ActionPlan &plan)
+{
+    const QString stage = Core::stageBeforeRestoration(plan);
+    const OpenCluster *cluster = window.clusters().current();
+    const Core::SetupChecks *checks = cluster ? cluster->setup() : nullptr;
+    if (stage.isEmpty() || !checks || !checks->state() || window.clusters().isTraining()
+        || !Core::stageNamed(stage, Core::platformOf(*checks->state())))
+        return false;
+    window.showPanel(QStringLiteral("setup"));
+    window.page().setup().showStage(stage);
+    return true;
+}
 } // namespace
 
 void linkProblemsPage(MainWindow &window)
@@ -75,6 +91,7 @@ void linkProblemsPage(MainWindow &window)
                 configuration->findings().fixWhenReady(problem.title);
         }
     };
+    window.actionCenter().setRedirect(std::bind_front(openRestorationStage, std::ref(window)));
     ProblemsPage &problems = window.page().problems();
     problems.setRunningPlanLookup([&window] {
         const ActionRecord *action = window.actionCenter().runningActionOn(window.currentCluster());

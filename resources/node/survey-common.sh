@@ -17,6 +17,7 @@ required() {
 exec 2>/dev/null 9>&1
 fact hostname "$(uname -n)"
 fact boot-id "$(cat /proc/sys/kernel/random/boot_id)"
+[ ! -s /etc/machine-id ] || fact machine-id "$(checksum </etc/machine-id | cut -c 1-16)"
 fact uid "$(id -u)"
 fact system "$(. /etc/os-release && echo "$ID $VERSION_ID")"
 holds systemd test -d /run/systemd/system

@@ -12,6 +12,7 @@ if pidof pacemakerd >/dev/null; then
     's/.*name="(ip|ipport|username|cipher|password_script)" value="([^"]*)".*/device-\1 \2/p'
   timeout 45 stonith_admin --list "$peer" | grep -v ' found$' | sed 's/^ */fences-peer /'
   fact fence-test "$(required crm_attribute --node "$self" --name binome-fence-test --query --quiet)"
+  fact fence-test-machines "$(required crm_attribute --node "$self" --name binome-fence-test-machines --query --quiet)"
 fi
 [ ! -x "$passwordScript" ] ||
   fact peer-bmc-guid "$(IPMI_PASSWORD=$("$passwordScript") timeout 10 "$@")"

@@ -16,6 +16,8 @@ holds domain-defined test -e "/etc/libvirt/qemu/$guest.xml"
 for file in /run/libvirt/qemu/*.pid; do
   file=${file##*/}; case $file in '*.pid'|driver.pid) ;; *) fact running-domain "${file%.pid}";; esac
 done
+[ ! -e "/run/libvirt/qemu/$guest.pid" ] ||
+  fact guest-capacity "$(LC_ALL=C timeout 45 virsh --connect qemu:///system domblkinfo "$guest" vda | sed -n 's/^Capacity: *//p')"
 if pidof pacemakerd >/dev/null; then
   required cibadmin --query --xpath "//primitive[@id='$guest']" | sed -En \
     's/.*name="(config|allow-migrate)" value="([^"]*)".*/guest-\1 \2/p'

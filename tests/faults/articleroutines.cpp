@@ -34,7 +34,7 @@ QList<Routine> nodeRoutines(const Lab::World &world, int node)
             routineOf(on, {LeaveCluster, JoinCluster, StartHa}, withGuests),
             routineOf(on, {RebootNode}, withGuests),
             routineOf(on, {ShutDownNode, PowerOn}, withGuests),
-            routineOf(on, {PowerSoft, PowerOn}, withGuests),
+            routineOf(on, {PowerSoft, RestoreNode}, withGuests),
             routineOf(on, {Fence}, withGuests),
             routineOf(on, {DrillPowerLoss}, withGuests),
             routineOf(on, {DrillNetworkLoss}, withGuests),

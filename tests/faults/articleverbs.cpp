@@ -78,6 +78,11 @@ bool nodeVerbHolds(const Verb &verb, const Lab::World &before, const Lab::World 
         return !node.rgmanager;
     case LeaveCluster:
         return !node.cman;
+    case RestoreNode:
+        return isMember && node.rgmanager && node.fence.joined
+            && std::ranges::all_of(now.resources, [&node](const auto &resource) {
+                   return resource.side(node.id).disk == Lab::Disk::UpToDate;
+               });
     case EndMaintenance:
     case StartHa:
         return isMember && node.rgmanager && node.fence.joined;
@@ -147,6 +152,7 @@ QList<VerbCase> ArticleCluster::verbCases() const
     const QList<VerbCase> cases{
         {node(Fence)},
         {node(PowerOn), off},
+        {node(RestoreNode), off},
         {node(PowerOff), left},
         {node(PowerCycle), left},
         {node(PowerReset), left},

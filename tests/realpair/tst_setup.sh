@@ -119,18 +119,21 @@ on n2 systemctl stop corosync-qdevice
 exits_with 1 'vote missing.*Failing since' setup check
 exits_with 0 'quorum-server +done' setup apply --yes
 
-behaviour "a reinstalled node joins in standby, and stays there although the resource prefers it"
+behaviour "a reinstalled node is fenced again, and stays held although the resource prefers it"
 forget_cluster n2
 on n1 cibadmin --create --scope constraints --xml-text '<rsc_location id="home" rsc="web" node="n2" score="100"/>'
 since=$(date +%s)
-exits_with 0 'Join n2 in standby.*cluster +done.*end-maintenance n2.*fencing +done.*quorum-server +done' \
-    setup apply --yes --bmc-password-file <(say throw-away)
-like 'Node n2: standby.*web[^*]*Started n1' on n1 crm_mon -1r
+exits_with 77 'Prepare n2.*Test fencing of n2.*Copy the data to n2.*would interrupt web' \
+    node restore n2 --yes --confirm n2 --bmc-password-file <(say throw-away)
+[ "$(xargs <"$world/fenced")" = "$(xargs <"$world/fenced-by-setup") n2" ]
+cp "$world/fenced" "$world/fenced-by-setup"
+like 'Online: \[ n1 n2 \].*web[^*]*Started n1' on n1 crm_mon -1r
+like 'n2 is held' ctl problems
 like 'Total votes: *3' on n2 corosync-quorumtool -s
 on n1 journalctl --quiet --since "@$since" >"$world/journal"
 grep -q corosync "$world/journal"
 appears_nowhere -E 'Quorum lost|stop operation for web' "$world/journal"
-exits_with 0 'Done and verified' node end-maintenance n2 --yes --reason test
+exits_with 0 'Done and verified' node restore n2 --yes --reason test
 wait_for_crm_mon 'web[^*]*Started n2'
 on n1 cibadmin --delete --xpath "//rsc_location[@id='home']"
 

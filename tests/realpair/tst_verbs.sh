@@ -24,6 +24,7 @@ declare -A verbs_of_scene=(
     [membership]='stopCman startCman'
     [reboot]=rebootNode
     [shutdown]='shutDownNode identify powerOn'
+    [restore]=restoreNode
     [fence]=fence
     [hung_node]='powerOff powerCycle powerReset'
     [last_node]='lowerVotes ackFence restoreVotes'
@@ -98,6 +99,25 @@ scene_shutdown()
     rm "$world/n1/identified"
     with_boot n1 power n1 on
     is_back
+}
+
+scene_restore()
+{
+    local before
+    routine node shutdown n1
+    before=$(constraints)
+    if [ "$cluster" = built ]; then
+        with_boot n1 node restore n1 --move-back vm1
+        runs vm1 n1
+    else # its resources prefer n1, and restart to move there
+        fails with_boot n1 node restore n1
+        output_matches 'would interrupt'
+        shows 'Online: \[ n1 n2 \]'
+        all_run n2
+        act node restore n1 --confirm n1
+    fi
+    is_back
+    [ "$(constraints)" = "$before" ]
 }
 
 scene_fence()

@@ -58,7 +58,7 @@ build_guest_image()
 # install_system MACHINE IMAGE
 install_system()
 (
-    mkdir "$state/$1" && cd "$state/$1" || exit
+    mkdir -p "$state/$1" && cd "$state/$1" && rm -f system key key.pub || exit
     cp --sparse=always "$images/stack-$2/system" system
     say "$1" >hostname
     printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >hosts

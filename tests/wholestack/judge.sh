@@ -21,7 +21,7 @@ is_redundant()
     [ "$(on n1 cat /proc/drbd | grep -c 'cs:Connected ro:Primary/Primary ds:UpToDate/UpToDate')" = "$(guests | wc -l)" ] \
         && on n1 crm_resource --wait && on n1 corosync-quorumtool -s | grep -E '^Total votes: +3'
 }
-has_no_leftover() { [[ ! $(on n1 cibadmin --query) =~ \"cli-|drbd-fence-by-handler|name=\"standby\"\ value=\"on ]]; }
+has_no_leftover() { [[ ! $(on n1 cibadmin --query) =~ \"cli-|\"binome-(hold|new)-|drbd-fence-by-handler|name=\"standby\"\ value=\"on ]]; }
 
 declare -A expected_boots
 remember_boots() { expected_boots=([vm1]=$(boots_of vm1) [vm2]=$(boots_of vm2)); }

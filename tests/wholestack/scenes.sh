@@ -10,7 +10,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 source "${self%/*}/judge.sh"
 
 all_scenes=(setup second_guest migration maintenance update fence power_on power_drill network_drill quorum_drill
-    cable loose_cable disk stop cold_start)
+    cable loose_cable disk restore reinstall grow stop cold_start)
 binomectl=$1/binomectl
 export BINOME_DATA=$state/desk LC_ALL=C.UTF-8 DBUS_SYSTEM_BUS_ADDRESS=disabled:
 
@@ -192,6 +192,43 @@ scene_disk()
     power_on "$node"
     poll_interval=5 wait_for 300 is_online "$node"
     act setup apply replace-disk --new-disk "$node:/dev/ubdb" --confirm "$node-data"
+}
+
+scene_restore()
+{
+    local node
+    node=$(host_of vm1)
+    act node shutdown "$node"
+    act node restore "$node" --move-back vm1
+    [ "$(host_of vm1)" = "$node" ]
+}
+
+is_fenced() { [[ $(on "$(peer_of "$1")" crm_mon -1) == *"OFFLINE: [ $1 ]"* ]]; }
+# The survivor's guests keep counting. Then it is fenced, so that they depend on the new copy.
+scene_reinstall()
+{
+    local node survivor
+    survivor=$(host_of vm1) node=$(peer_of "$survivor")
+    expect_boot_of_guests_on "$node"
+    power_off "$node"
+    poll_interval=2 wait_for 300 is_fenced "$node"
+    power_off "$node"
+    reinstall "$node"
+    power_on "$node" 0
+    poll_interval=2 wait_for 300 on "$node" true
+    act node restore "$node" --host-key "$(fingerprint "$node")" --new-disk "$node:/dev/ubdb" \
+        --confirm "$node" --confirm "$node-data"
+    judge
+    expect_boot_of_guests_on "$survivor"
+    act fence "$survivor" --confirm "$survivor"
+}
+
+scene_grow()
+{
+    local node
+    act setup apply grow-disk --size vm1:32M --confirm vm1
+    for node in n1 n2; do [ "$(on "$node" blockdev --getsize64 /dev/drbd/by-res/vm1/0)" -ge $((32 << 20)) ]; done
+    [ "$(on "$(host_of vm1)" virsh domblkinfo vm1 vda | awk '/^Capacity/ { print $2 }')" -ge $((32 << 20)) ]
 }
 
 # After this scene and "run.sh down", a copy of the folder is a saved state. It resumes with cold_start.

@@ -29,6 +29,16 @@ new_disk()
     truncate -s 256M "$state/$1/data"
 }
 
+# The machine must be off. It gets another host key and machine ID.
+reinstall()
+{
+    log_event "$1 is reinstalled"
+    sed -i "/^${address[$1]} /d" "$state/known_hosts"
+    install_system "$1" node
+    cp "$state/known_hosts" "$world"
+    new_disk "$1"
+}
+
 # A kernel reboots by executing its argv[0], which would skip the firmware, so that name does not exist. As the leader
 # of a process group, the kernel cannot call setsid(), and keeps its scheduling group. corosync needs rt_group_sched=0.
 run_kernel()

@@ -37,8 +37,11 @@ QString commandFor(const Verb &verb, const ClusterSnapshot &snapshot)
         ? guestWithId(verb.vmid, snapshot).value_or(GuestView()).name
         : VmName();
     QStringList args = commandArguments(verb, shortGuestName(verb.vmid, name));
-    for (const int guest : verb.moreGuests)
+    for (const int guest : verb.moreGuests) {
+        if (verb.kind == VerbKind::RestoreNode)
+            args << u"--move-back"_s;
         args << QString::number(guest);
+    }
     args.removeAll(QString());
     if (args.isEmpty())
         return {};

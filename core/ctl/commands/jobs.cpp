@@ -8,6 +8,7 @@
 #include "core/ctl/commands/setup.h"
 #include "core/ctl/commands/splitbrain.h"
 #include "core/ctl/console.h"
+#include "core/ctl/delegation.h"
 #include "core/ctl/pollonce.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/jobproblems.h"
@@ -61,23 +62,6 @@ int listJobs(const CommandLine &line, Session &session)
         printToStdout(jobsText(jobs));
     }
     return std::ranges::count(jobs, JobState::Running, &Job::state) == jobs.size() ? Done : NotWell;
-}
-
-// Runs another command with the options of this one.
-int delegateTo(const Subcommand &command, QStringList options, const QStringList &operands,
-               const CommandLine &line)
-{
-    for (const Option &option : withActionOptions()) {
-        const QString name = QString::fromLatin1(option.name);
-        if (line.has(option) && !option.takesValue())
-            options << name;
-        for (const QString &value : option.takesValue() ? line.values(option) : QStringList())
-            options << name << value;
-    }
-    const CommandLine delegated(command,
-                                options + QStringList{u"--"_s, line.operands().first()} + operands);
-    return delegated.error().isEmpty() ? command.run(delegated)
-                                       : wrongUsage(delegated.error(), command.name);
 }
 
 int runJobPlan(const CommandLine &line,

@@ -13,7 +13,8 @@
 #include "core/ctl/output/setupreport.h"
 #include "core/ctl/setupconfirmations.h"
 #include "core/ctl/waitnotice.h"
-#include "core/setup/repair/replacediskstage.h"
+#include "core/setup/commonsettings.h"
+#include "core/setup/debian/growdiskstage.h"
 #include "core/setup/repair/volumesurvey.h"
 #include "core/setup/runbook.h"
 
@@ -31,9 +32,8 @@ namespace
 constexpr Option quorumServerOption{
     "--quorum-server", "ADDRESS",
     QT_TRANSLATE_NOOP("Core", "Add [user@]host[:port] to the profile.")};
-constexpr Option newDiskOption{
-    "--new-disk", "NODE:DEVICE",
-    QT_TRANSLATE_NOOP("Core", "The new disk for the stage replace-disk.")};
+constexpr Option diskSizeOption{"--size", "GUEST:SIZE",
+                                QT_TRANSLATE_NOOP("Core", "The new size for the stage grow-disk.")};
 
 BmcPasswords toBmcPasswords(const QMap<NodeName, QString> &lines)
 {
@@ -194,7 +194,7 @@ std::optional<int> parseNewDiskOption(const std::optional<QString> &newDiskArgum
         return std::nullopt;
     const QString device = newDiskArgument->section(u':', 1);
     const NodeName name(newDiskArgument->section(u':', 0, 0));
-    if (call.stage != QLatin1StringView(replaceDiskStage().id) || device.isEmpty()
+    if (!call.stage.startsWith(u"replace-") || device.isEmpty()
         || !call.spec.nodeNames().contains(name))
         return wrongUsage(Message::tr("--new-disk requires the stage replace-disk and NODE:DEVICE"),
                           "setup");
@@ -207,6 +207,26 @@ std::optional<int> parseNewDiskOption(const std::optional<QString> &newDiskArgum
         invalid.args = {device};
         return ended(BadInput, invalid);
     }
+    call.spec = *spec;
+    return std::nullopt;
+}
+
+// The size applies to this run only, and is never saved.
+std::optional<int> parseDiskSizeOption(const std::optional<QString> &argument, SetupCall &call)
+{
+    if (!argument)
+        return std::nullopt;
+    QJsonObject &settings = call.profile.unknown;
+    const QString guest = argument->section(u':', 0, 0);
+    const QString size = argument->section(u':', 1);
+    setSetupValue(settings, QString::fromLatin1(guestNameSetting().key), guest);
+    setSetupValue(settings, QString::fromLatin1(grownDiskSetting().key), size);
+    const Expected<SetupSpec> spec = setupSpecOf(call.profile);
+    if (!spec || guest.isEmpty() || size.isEmpty()
+        || call.stage != QLatin1StringView(growDiskStage().id))
+        return wrongUsage(
+            Message::tr("--size requires the stage grow-disk and GUEST:SIZE, such as vm1:64G"),
+            "setup");
     call.spec = *spec;
     return std::nullopt;
 }
@@ -247,6 +267,8 @@ int runSetup(const CommandLine &line)
         wrong = loadSetup(rest, line.value(quorumServerOption), call);
     if (!wrong)
         wrong = parseNewDiskOption(line.value(newDiskOption), call);
+    if (!wrong)
+        wrong = parseDiskSizeOption(line.value(diskSizeOption), call);
     if (wrong)
         return *wrong;
     call.bmcPasswords = toBmcPasswords(givenBmcPasswords());
@@ -287,6 +309,8 @@ Subcommand setupSubcommand()
                               "profile names as watcher.")},
            {"CLUSTER apply replace-disk --new-disk NODE:DEVICE",
             QT_TRANSLATE_NOOP("Core", "Rebuild the DRBD volumes of a failed disk on a new one.")},
+           {"CLUSTER apply grow-disk --size GUEST:SIZE",
+            QT_TRANSLATE_NOOP("Core", "Enlarge the disk of a running guest that setup created.")},
            {"CLUSTER undo STAGE", QT_TRANSLATE_NOOP("Core", "Revert one stage.")},
            {"CLUSTER runbook", QT_TRANSLATE_NOOP("Core", "Print all commands as Markdown.")},
            {"CLUSTER export",
@@ -294,13 +318,12 @@ Subcommand setupSubcommand()
            {"CLUSTER --validate",
             QT_TRANSLATE_NOOP("Core", "Check the setup file without connecting."),
             QList<Option>{validateOption}}},
-        .options = withActionOptions(
-            {pduPasswordOption, quorumServerOption, newDiskOption, hostKeyOption, validateOption}),
+        .options = withActionOptions({pduPasswordOption, quorumServerOption, newDiskOption,
+                                      diskSizeOption, hostKeyOption, validateOption}),
         .notes
         = QT_TRANSLATE_NOOP("Core",
-                            "To replace a node, install the new one with the same name and "
-                            "address, remove its old host key, and run binomectl setup CLUSTER "
-                            "apply. Then restore its storage and end its maintenance."),
+                            "To replace a Debian node, install it with the same name and address, "
+                            "then run binomectl node CLUSTER restore NODE."),
         .example = "setup pair.json apply --bmc-password-file bmc.txt",
         .choicePlaceholder = "STAGE",
         .choices = stageIds};

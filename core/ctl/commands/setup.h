@@ -8,5 +8,8 @@
 
 namespace Ctl
 {
+inline constexpr Option newDiskOption{
+    "--new-disk", "NODE:DEVICE", QT_TRANSLATE_NOOP("Core", "The blank disk that gets the copy.")};
+
 Subcommand setupSubcommand();
 } // namespace Ctl

@@ -7,6 +7,7 @@
 #include "core/ctl/commands/guestlist.h"
 #include "core/ctl/commands/hastatus.h"
 #include "core/ctl/commands/powerstatus.h"
+#include "core/ctl/commands/restorenode.h"
 #include "core/ctl/commands/statelists.h"
 #include "core/ctl/commands/updatelist.h"
 #include "core/ctl/commands/verbs.h"
@@ -43,6 +44,7 @@ QList<Form> nodeForms()
          QList<Option>{jsonOption},
          listNodes,
          {"nodes CLUSTER"}},
+        restoreNodeForm(),
         verbForm(Maintenance, "CLUSTER maintenance NODE",
                  QT_TRANSLATE_NOOP("Core", "Move the guests off NODE and take it out of service."),
                  {"node CLUSTER standby NODE"}),
@@ -284,7 +286,7 @@ Subcommand nodeSubcommand()
                 "Core", "list, drain, reboot and fence nodes; handle a node that is down"),
             .manual = "binomectl-fence",
             .forms = nodeForms(),
-            .options = withActionOptions(),
+            .options = withActionOptions(restoreNodeOptions()),
             .notes = QT_TRANSLATE_NOOP(
                 "Core",
                 "If a node is down, binomectl problems CLUSTER shows the next step. binomectl "

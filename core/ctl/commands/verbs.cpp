@@ -13,16 +13,6 @@ using namespace Core;
 
 namespace
 {
-// A guest's ID, or the number derived from a Pacemaker resource name; 0 for anything else.
-int parseGuestOperand(const QString &word)
-{
-    bool good = false;
-    const int id = word.toInt(&good);
-    if (good)
-        return std::max(id, 0);
-    return !word.isEmpty() && word[0].isLetter() ? idFromGuestName(word) : 0;
-}
-
 // The verb's usage as an alias of `usage`. An operand that `usage` does not require is optional.
 QByteArray declaredSpelling(VerbKind kind, const QByteArray &usage)
 {
@@ -75,6 +65,15 @@ int runVerb(const CommandLine &line)
     return runAction(std::get<ClusterProfile>(profile), options, make, command);
 }
 } // namespace
+
+int parseGuestOperand(const QString &word)
+{
+    bool good = false;
+    const int id = word.toInt(&good);
+    if (good)
+        return std::max(id, 0);
+    return !word.isEmpty() && word[0].isLetter() ? idFromGuestName(word) : 0;
+}
 
 Form verbForm(VerbKind kind, const char *usage, const char *help, QByteArrayList aliases)
 {

@@ -17,6 +17,7 @@ QString sharedRecordFile(const JobIntent &job)
     case JobKind::Drill:
     case JobKind::Setup:
     case JobKind::DiskReplacement:
+    case JobKind::Restore:
         return u"/var/lib/binome/jobs/%1.json"_s.arg(job.jobId());
     case JobKind::ClusterStop: // a node that has stopped cannot be told to remove its record
         return u"/var/run/binome-lease/%1.json"_s.arg(job.jobId());

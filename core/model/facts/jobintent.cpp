@@ -63,6 +63,7 @@ ExpectedEffect setupEffect()
     return {
         .codes
         = u"failover. quorum.serverLost corosync. pacemaker. pve.services fence.path C15 replica. "
-          "replication.interrupted replication.resync replication.outOfSync"_s.split(u' ')};
+          "replication.interrupted replication.resync replication.outOfSync node.held"_s.split(
+              u' ')};
 }
 } // namespace Core

@@ -21,13 +21,14 @@ enum class JobKind : quint8 {
     PowerFailure,
     Drill,
     Setup,
-    DiskReplacement
+    DiskReplacement,
+    Restore
 };
 // Stored, so these values must never change.
 template <>
-inline constexpr auto enumWords<JobKind> = std::array{"action",       "repair",          "update",
-                                                      "cluster-stop", "power-failure",   "drill",
-                                                      "setup",        "disk-replacement"};
+inline constexpr auto enumWords<JobKind> = std::array{
+    "action", "repair", "update",           "cluster-stop", "power-failure",
+    "drill",  "setup",  "disk-replacement", "restore"};
 
 enum class EffectEnd : quint8 {
     WithAction, // the action verifies that it is over

@@ -190,6 +190,8 @@ Message unfinishedJobTitle(const Job &job)
         return Message::tr("Setup stage not finished");
     case JobKind::DiskReplacement:
         return Message::tr("Disk replacement not finished");
+    case JobKind::Restore:
+        return Message::tr("Restoration of redundancy not finished");
     case JobKind::Repair:
         return Message::tr("Repair of %1 is not finished", {job.intent.subject});
     case JobKind::Action:

@@ -5,6 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
+#include "core/model/facts/newsystem.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/facts/quorumnode.h"
 #include "core/model/health/nodedeparture.h"
@@ -56,6 +57,7 @@ private:
     Message expectedRestartText(std::chrono::milliseconds delay) const;
 
     Message troubleshootingHint() const;
+    Remedy recoveryRemedy() const;
     bool cannotFence() const;
     Problem fencingFailedProblem() const;
     Problem fencing() const;
@@ -150,9 +152,20 @@ Message NodeAssessment::expectedRestartText(std::chrono::milliseconds delay) con
 Message NodeAssessment::troubleshootingHint() const
 {
     const QList<Argument> name{m_node.name.text()};
+    if (hasNewSystem(m_node, m_snapshot))
+        return Message::tr("%1 has a new system, without this cluster's configuration", name);
+    if (hasUntrustedHostKey(m_node))
+        return Message::tr("The host key of %1 is not trusted. It may have been reinstalled", name);
     return isMachineReachable(m_node)
         ? Message::tr("Check the cluster links and the cluster log of %1", name)
         : Message::tr("Check the power and the network of %1", name);
+}
+
+Remedy NodeAssessment::recoveryRemedy() const
+{
+    if (kindOf(m_snapshot).canRestoreNodes() && reportsQuorum(m_peer))
+        return Remedy::RestoreNode;
+    return isConfirmedOff(m_node, m_snapshot) ? Remedy::PowerOn : Remedy::None;
 }
 
 bool NodeAssessment::cannotFence() const
@@ -254,9 +267,9 @@ Problem NodeAssessment::afterFencingProblem() const
         return withOutage(problem, down);
     }
     problem.summary = Message::tr("No redundancy: %2 is offline, running on %1 only", arguments);
+    problem.remedy = recoveryRemedy();
     if (!isConfirmedOff(m_node, m_snapshot))
         return problem;
-    problem.remedy = Remedy::PowerOn;
     problem.nextStep = m_node.order && hasTimeElapsed(m_node.order->at, expectedPowerOnTime)
         ? Message::tr("%1 did not power on. Check its power supply", {m_node.name.text()})
         : Message::tr("The node is powered off. Find the cause, then power it on");
@@ -376,11 +389,13 @@ std::optional<Problem> NodeAssessment::problem() const
     }
     if (!kindOf(m_snapshot).fenceReason(m_node.name, m_snapshot).isEmpty())
         return fencing();
-    if (hasLeftCluster(m_node, m_snapshot))
-        return nodeLostProblem();
+    Problem problem = nodeLostProblem();
+    if (hasLeftCluster(m_node, m_snapshot) || hasNewSystem(m_node, m_snapshot)) {
+        problem.remedy = recoveryRemedy();
+        return problem;
+    }
     if (!isOutsideCluster(m_node))
         return std::nullopt;
-    Problem problem = nodeLostProblem();
     problem.verdict = VerdictKind::None; // no cluster runs, so there is nothing to predict
     problem.consequence = Message::tr("its cluster services are not running");
     problem.evidence = {m_node.quorum.evidence};

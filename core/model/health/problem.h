@@ -112,7 +112,8 @@ enum class Remedy : quint8 {
     AttachDisk,
     RestoreVotes,
     JoinCluster,
-    StartCluster
+    StartCluster,
+    RestoreNode
 };
 
 template <>
@@ -136,7 +137,8 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "attach-disk",
                                                      "restore-votes",
                                                      "join-cluster",
-                                                     "start-cluster"};
+                                                     "start-cluster",
+                                                     "restore-node"};
 
 // A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
 // guest's unchecked setting and for the count of design risks, through the snapshot.

@@ -128,6 +128,14 @@ bool followsFromDownLink(const Problem &link, const Problem &effect)
         && namesEndOfLink(effect.consequence, link.consequence);
 }
 
+bool followsFromJob(const Problem &job, const Problem &effect)
+{
+    if (job.subject == JobIntent{JobKind::Restore}.jobId())
+        return isCheck(effect, {"node.held"_L1});
+    return effect.kind == ProblemKind::ClusterStopped
+        && job.subject == JobIntent{JobKind::ClusterStop}.jobId();
+}
+
 bool followsFromNetworkLoss(const Problem &loss, const Problem &effect)
 {
     return lacksFactFrom(loss.node, effect) || isLostFailover(effect)
@@ -174,7 +182,8 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case NewerWrites:
         return effect.guest == cause.guest && isAnyOf(effect, {Replica, GuestCannotFailOver});
     case Check:
-        return followsFromDownLink(cause, effect);
+        return followsFromDownLink(cause, effect)
+            || (isCheck(cause, {"node.held"_L1}) && isLostFailover(effect));
     case Pool:
         return followsFromPool(cause, effect);
     case RunsTwice:
@@ -186,8 +195,7 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case Replica:
         return followsFromGuest(cause, effect);
     case JobUnfinished:
-        return effect.kind == ClusterStopped
-            && cause.subject == JobIntent{JobKind::ClusterStop}.jobId();
+        return followsFromJob(cause, effect);
     case QuorumNodeEligible:
     case ServiceUnknown:
     case DataUnknown:

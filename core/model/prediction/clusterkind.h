@@ -173,6 +173,8 @@ public:
     virtual Consequence memory(const QList<GuestView> &guests, const NodeName &to,
                                const Takeover &takeover, const ClusterSnapshot &snapshot) const = 0;
 
+    // Whether the job "Restore redundancy" is available.
+    virtual bool canRestoreNodes() const { return false; }
     // Whether the loss of a BMC can matter in this cluster.
     virtual bool reliesOnBmcs(const ClusterSnapshot &) const { return fencesByBmc(); }
     // If false, guests restart even though their node was not fenced.

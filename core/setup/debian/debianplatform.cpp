@@ -7,6 +7,7 @@
 #include "core/setup/clusterstage.h"
 #include "core/setup/debian/debianjobs.h"
 #include "core/setup/debian/drillstage.h"
+#include "core/setup/debian/growdiskstage.h"
 #include "core/setup/debian/gueststage.h"
 #include "core/setup/debian/guestsurvey.h"
 #include "core/setup/debian/migrationstage.h"
@@ -19,6 +20,7 @@
 #include "core/setup/quorumstage.h"
 #include "core/setup/repair/hoststage.h"
 #include "core/setup/repair/replacediskstage.h"
+#include "core/setup/replace/replacenodestage.h"
 #include "core/setup/serversstage.h"
 #include "core/setup/surveyscript.h"
 
@@ -31,7 +33,8 @@ QByteArray debianSurvey(const SetupSpec &spec, const NodeName &machine)
     if (machine == spec.quorumServer)
         return {};
     QByteArray script = pacemakerSurvey(spec, machine) + pduSurvey(spec, machine)
-        + firstGuestSurvey(spec, machine);
+        + firstGuestSurvey(spec, machine)
+        + nodeScript(QStringLiteral("survey-replacement.sh")).toUtf8();
     if (spec.node(machine).bmcHost.isEmpty()) // a BMC takes seconds to reply
         script += nodeScript(QStringLiteral("survey-bmc.sh")).toUtf8();
     return script;
@@ -43,10 +46,11 @@ Platform debianPlatform()
     return {.id = "debian",
             .test = "[ ! -d /etc/pve ]",
             .survey = debianSurvey,
-            .stages = {serversStage(), networkStage(), clusterStage(), fencingStage(),
-                       quorumStage(), pduStage(), debianStorageStage(), debianGuestStage(),
-                       debianMigrationStage(), debianDrillStage(), monitorLoginStage(),
-                       alertsStage(), replaceDiskStage(), hostSettingsStage()},
+            .stages
+            = {serversStage(), networkStage(), clusterStage(), fencingStage(), quorumStage(),
+               pduStage(), debianStorageStage(), debianGuestStage(), debianMigrationStage(),
+               debianDrillStage(), monitorLoginStage(), alertsStage(), replaceNodeStage(),
+               replaceDiskStage(), growDiskStage(), hostSettingsStage()},
             .extendJob = extendDebianJob};
 }
 } // namespace Core

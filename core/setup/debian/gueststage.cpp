@@ -144,7 +144,7 @@ std::vector<Step> guestSteps(const SetupState &state, const NodeName &copier)
     std::vector<Step> steps = installSteps(state, guestPackages);
     for (const NodeName &node : state.spec.nodeNames())
         steps.push_back(disableLibvirtGuestsStep(node));
-    steps.push_back(startLibvirtStep(state.spec));
+    steps.push_back(startLibvirtStep(state.spec.nodeNames()));
     for (const NodeName &node : state.spec.nodeNames())
         steps.push_back(writeStep({node, guest.domainFile(), domainXml(state)}, {}));
     if (!copier.isEmpty())

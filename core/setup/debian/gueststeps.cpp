@@ -121,11 +121,11 @@ QByteArray domainXml(const SetupState &state)
         .toUtf8();
 }
 
-Step startLibvirtStep(const SetupSpec &spec)
+Step startLibvirtStep(const QList<NodeName> &nodes)
 {
     QList<MachineCommand> commands;
     QList<StateTest> tests;
-    for (const NodeName &node : spec.nodeNames()) {
+    for (const NodeName &node : nodes) {
         commands.append({node, visibleScript("systemctl enable --now libvirtd")});
         tests.append({node, visibleScript("virsh --connect qemu:///system version"),
                       Message::tr("libvirt does not respond on %1.", {node.text()})});

@@ -10,7 +10,7 @@ namespace Core
 {
 bool isInstallationImage(const FirstGuest &guest); // attached as a CD instead of being copied
 QByteArray domainXml(const SetupState &state);
-Step startLibvirtStep(const SetupSpec &spec);
+Step startLibvirtStep(const QList<NodeName> &nodes);
 // `node` is Primary. Refused unless the disk is blank or an earlier copy was interrupted.
 Step copyImageStep(const NodeName &node, const FirstGuest &guest, const QString &device);
 // After this step, setup never writes to the guest's disk or removes it.

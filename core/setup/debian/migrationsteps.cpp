@@ -37,9 +37,10 @@ constexpr auto sshConfigTemplate = R"(Host binome-peer
 )";
 constexpr auto sshConfigPath = "/etc/ssh/ssh_config.d/binome.conf";
 
-constexpr auto removeLoginScript = R"sh(file=~root/.ssh/authorized_keys
-[ ! -e "$file" ] || sed -i --follow-symlinks '/ binome-migration$/d' "$file" || exit
-rm -f /etc/ssh/ssh_config.d/binome.conf /etc/binome/migration-*)sh";
+constexpr auto revokeLoginScript = R"sh(file=~root/.ssh/authorized_keys
+[ ! -e "$file" ] || sed -i --follow-symlinks '/ binome-migration$/d' "$file")sh";
+constexpr auto removeOwnKeyScript
+    = "rm -f /etc/ssh/ssh_config.d/binome.conf /etc/binome/migration-*";
 
 constexpr auto recordMigrationScript
     = R"sh(job=$(LC_ALL=C virsh --connect qemu:///system domjobinfo --completed --keep-completed "$1")
@@ -55,6 +56,12 @@ Expected<QString> extractPublicKey(const CommandOutput &output)
     if (found.isEmpty())
         return failure(ErrorKind::ParseFailed, Message::tr("The node returned no Ed25519 key."));
     return found;
+}
+
+StateTest loginIsRevokedTest(const NodeName &node)
+{
+    return {node, visibleScript("! grep -s ' binome-migration$' ~root/.ssh/authorized_keys"),
+            Message::tr("%1 was not changed.", {u"authorized_keys"_s})};
 }
 
 Command authorizeCommand(const SetupNode &from, const QString &key)
@@ -115,13 +122,19 @@ Step allowLoginStep(const SetupSpec &spec, const NodeName &from)
             [works](Shell &shell) { return awaitTests(shell, {works}, 0s); }};
 }
 
+Step revokeLoginStep(const NodeName &node)
+{
+    return stepWithStateTests(
+        {.title = Message::tr("Revoke the old migration key on %1", {node.text()})},
+        {{node, visibleScript(revokeLoginScript)}}, {loginIsRevokedTest(node)});
+}
+
 Step removeLoginStep(const NodeName &node)
 {
     return stepWithStateTests(
         {.title = Message::tr("Remove the migration keys from %1", {node.text()})},
-        {{node, visibleScript(removeLoginScript)}},
-        {{node, visibleScript("! grep -s ' binome-migration$' ~root/.ssh/authorized_keys"),
-          Message::tr("%1 was not changed.", {u"authorized_keys"_s})}});
+        {{node, visibleScript(revokeLoginScript)}, {node, visibleScript(removeOwnKeyScript)}},
+        {loginIsRevokedTest(node)});
 }
 
 Step setLiveMigrationStep(const SetupSpec &spec, bool enabled)

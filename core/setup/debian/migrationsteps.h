@@ -11,6 +11,7 @@ namespace Core
 {
 // Lets root on `from` log in to the other node. The private key never leaves `from`.
 Step allowLoginStep(const SetupSpec &spec, const NodeName &from);
+Step revokeLoginStep(const NodeName &node); // only the key with which its peer logs in
 Step removeLoginStep(const NodeName &node);
 Step setLiveMigrationStep(const SetupSpec &spec, bool enabled);
 // Verifies from libvirt's statistics that the migration was live, and records its downtime in the

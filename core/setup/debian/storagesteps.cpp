@@ -92,10 +92,15 @@ fi
 rm -f "$2")sh";
 } // namespace
 
+QByteArray withGuestVolumesHidden(const QByteArray &lvmConf)
+{
+    return withLvmFilter(lvmConf, {u"r|^/dev/drbd|"_s, u"r|^/dev/block/147:|"_s});
+}
+
 Step hideGuestVolumesStep(const NodeName &node, const QByteArray &lvmConf)
 {
     const QByteArray before = lvmConf.isEmpty() ? "devices {\n}\n" : lvmConf;
-    const QByteArray after = withLvmFilter(before, {u"r|^/dev/drbd|"_s, u"r|^/dev/block/147:|"_s});
+    const QByteArray after = withGuestVolumesHidden(before);
     const StateTest inEffect{
         node, visibleScript("lvmconfig devices/global_filter | grep -F 'r|^/dev/drbd|'"),
         Message::tr("Another file overrides the LVM filter on %1. Add “r|^/dev/drbd|” to "

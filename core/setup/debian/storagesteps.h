@@ -12,6 +12,7 @@ namespace Core
 {
 // Keeps the host from activating volumes that a guest creates on its own disk.
 Step hideGuestVolumesStep(const NodeName &node, const QByteArray &lvmConf);
+QByteArray withGuestVolumesHidden(const QByteArray &lvmConf); // the file that this step writes
 Step createGroupStep(const NodeName &node, const QString &disk);
 qint64 volumeMebibytes(const FirstGuest &guest); // includes DRBD's metadata
 Step createVolumeStep(const NodeName &node, const FirstGuest &guest, qint64 mebibytes);

@@ -78,16 +78,25 @@ void planDiskReplacement(const StageRequest &request, ActionPlan &plan)
         return;
     }
     plan.title = Message::tr("Replace the failed disk of %1", {replacement.node.text()});
-    setReplacementConfirmation(replacement, plan);
-    for (const Step &step : backingSteps(state, replacement, plan))
-        plan.steps.push_back(withGoodReplicaCheck(replacement.peer, replacement.volumes, step));
-    append(plan.steps, attachSteps(replacement));
+    plan.steps = newVolumeSteps(state, plan);
     append(plan.steps, runningResyncSteps(state));
     for (const VolumeReplacement &volume : replacement.volumes)
         plan.steps.push_back(
             awaitBothUpToDateStep(replacement.node, replacement.peer, volume.failed.target));
 }
 } // namespace
+
+std::vector<Step> newVolumeSteps(const SetupState &state, ActionPlan &plan)
+{
+    StageReport checked;
+    const DiskReplacement replacement = diskReplacementOf(state, checked);
+    setReplacementConfirmation(replacement, plan);
+    std::vector<Step> steps;
+    for (const Step &step : backingSteps(state, replacement, plan))
+        steps.push_back(withGoodReplicaCheck(replacement.peer, replacement.volumes, step));
+    append(steps, attachSteps(replacement));
+    return steps;
+}
 
 Stage replaceDiskStage()
 {

@@ -19,6 +19,7 @@
 #include "core/stack/pacemaker/pacemakerdrill.h"
 #include "core/stack/pacemaker/pacemakerguests.h"
 #include "core/stack/pacemaker/pacemakermodes.h"
+#include "core/stack/pacemaker/pacemakerrestore.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 #include "core/stack/pacemaker/pacemakerupdate.h"
@@ -253,6 +254,7 @@ PlanOfVerb pacemakerPlannerFor(VerbKind kind)
         {planQuorumDrill, {DrillQuorumLoss}},
         {planMaintenanceMode, {DisarmHa, ArmHa}},
         {planPacemakerUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
+        {planPacemakerRestoration, {RestoreNode}},
         {planPacemakerWholeCluster, {StopBoth, ColdStart}},
     };
     if (rowOf(kind, nodeVerbs)) // fenced by Pacemaker itself, not by the BMC

@@ -3,6 +3,7 @@
 #include "core/stack/pacemaker/pacemakerproblems.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/nodehold.h"
 #include "core/model/facts/vm.h"
 #include "core/model/health/drbdfencing.h"
 #include "core/model/health/problemtypes.h"
@@ -141,6 +142,20 @@ const Machine *reportingMachine(const ClusterSnapshot &snapshot)
     });
 }
 
+void addHeldNodes(ProblemCollector &problems, const PacemakerStatus &status)
+{
+    for (const PacemakerNode &node : status.nodes) {
+        if (holdOf(node.name, status) == NodeHold::None)
+            continue;
+        Problem &problem = problems.add(
+            "node.held", node.name.text(),
+            Message::tr("No resource starts on %1 until its data and its fencing are proved",
+                        {node.name.text()}));
+        problem.node = node.name;
+        problem.nextStep = Message::tr("Run Restore redundancy to finish");
+    }
+}
+
 void addFenceHandlerBan(ProblemCollector &problems, const PacemakerBan &ban)
 {
     Problem &problem = problems.add(
@@ -159,6 +174,7 @@ Problems pacemakerProblems(const PacemakerStatus &status, const EvidenceRef &evi
     addFencingProblems(problems, status);
     addManualFencings(problems, status);
     addFailedResources(problems, status);
+    addHeldNodes(problems, status);
     addFailureRecordProblems(problems, status);
     for (const PacemakerBan &ban : status.bans) {
         if (isFenceHandlerBan(ban))

@@ -142,6 +142,7 @@ public:
     {
         return pacemakerChecks(snapshot) + CorosyncStack::checks(snapshot);
     }
+    bool canRestoreNodes() const override { return true; }
     bool reliesOnBmcs(const ClusterSnapshot &snapshot) const override
     {
         return !fencesOnlyWithSbd(snapshot);

@@ -13,6 +13,7 @@
 #include "core/stack/pve3/nodeplan.h"
 #include "core/stack/pve3/powerplan.h"
 #include "core/stack/pve3/pve3drill.h"
+#include "core/stack/pve3/pve3restore.h"
 #include "core/stack/pve3/undodrain.h"
 
 namespace Core
@@ -34,6 +35,7 @@ PlanOfVerb pve3PlannerFor(VerbKind kind)
         {planMigrate, {Migrate}},
         {planEmptyNode, {EmptyNode}},
         {planNodeServices, nodeVerbKinds()},
+        {planPve3Restoration, {RestoreNode}},
         {planBothNodes, {StopBoth, ColdStart}},
         {planGuest, guestVerbKinds()},
         {planService, serviceVerbKinds()},

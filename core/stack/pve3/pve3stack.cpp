@@ -178,6 +178,7 @@ public:
     {
         return winnerByFenceDelay(snapshot);
     }
+    bool canRestoreNodes() const override { return true; }
     QList<Provider> providers() const override { return pve3Providers(); }
     bool matchesProviders(const QStringList &providers) const override
     {

@@ -1,0 +1,234 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/node/restoreplan.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/node/restoresteps.h"
+#include "core/action/steps/expectations.h"
+#include "core/action/steps/guestplan.h"
+#include "core/model/facts/membership.h"
+#include "core/model/facts/powerproof.h"
+#include "core/model/prediction/clusterkind.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+struct RestoreDraft : NodeDraft {
+    const RestoreStack &stack;
+    NodeName peer = peerOf(snapshot, verb.node);
+
+    NodeHold holdOn(const NodeName &name) const
+    {
+        return stack.holding ? stack.holding->holdOf(name, snapshot) : NodeHold::None;
+    }
+    bool hasRejoined() const { return stack.hasRejoined(node(), snapshot); }
+};
+
+void checkSurvivorData(RestoreDraft &draft)
+{
+    for (const ReplicationView &view : replicationOf(draft.snapshot)) {
+        const auto side = view.sides.constFind(draft.peer);
+        const QList<Argument> names{draft.peer.text(), view.name.text()};
+        if (side == view.sides.cend() || side->disk != DiskState::UpToDate
+            || !freshFact(draft.snapshot, draft.peer, &Machine::drbd)
+            || view.copies.isOlderOn(draft.peer))
+            draft.block("restore.source",
+                        Message::tr("%1 has no proven good copy of %2, so it cannot be the source. "
+                                    "See the Replication page",
+                                    names));
+        else if (view.copies.order == CopyOrder::Diverged && draft.isNodeReachable())
+            draft.block("restore.diverged",
+                        Message::tr("Both nodes may have written to %1. Repair it on the "
+                                    "Replication page first",
+                                    {view.name.text()}));
+    }
+}
+
+void checkSurvivor(RestoreDraft &draft)
+{
+    const QList<Argument> names{draft.node().text(), draft.peer.text()};
+    if (draft.survivor.isEmpty() && isQuorateMemberNode(draft.node(), draft.snapshot))
+        return draft.block("restore.survivor",
+                           Message::tr("%1 is the surviving node. Restore %2 instead", names));
+    if (draft.survivor.isEmpty())
+        return draft.block("node.alone",
+                           Message::tr("No other node with quorum reports the state of %1. To stop "
+                                       "or start both nodes, use the “Whole cluster” actions",
+                                       names.first(1)),
+                           "rule 2");
+    if (kindOf(draft.snapshot).awaitsFencing(draft.node(), draft.peer, draft.snapshot))
+        return draft.block("fencing.now",
+                           Message::tr("%1 is waiting for a node to be fenced", names.last(1)),
+                           "rule 7");
+    if (draft.holdOn(draft.peer) != NodeHold::None)
+        return draft.block("restore.peerHeld",
+                           Message::tr("%1 is held. Restore that node first", names.last(1)));
+    checkSurvivorData(draft);
+}
+
+void checkWhatCameBack(RestoreDraft &draft)
+{
+    Message newSystem = newSystemObstacle(draft.node(), draft.snapshot);
+    if (newSystem.isEmpty() && draft.holdOn(draft.node()) == NodeHold::NewSystem)
+        newSystem = Message::tr("The replacement of %1 is not finished. Continue with “Node "
+                                "replacement” on the Setup page, or run “binomectl node CLUSTER "
+                                "restore %1”",
+                                {draft.node().text()});
+    if (!newSystem.isEmpty())
+        return draft.block("restore.newSystem", newSystem);
+    if (const Message lost = lostDiskObstacle(draft.stack, draft.node(), draft.snapshot);
+        !lost.isEmpty())
+        draft.block("restore.lostDisk", lost);
+}
+
+void addBoot(RestoreDraft &draft)
+{
+    const QList<Argument> name{draft.node().text()};
+    if (draft.isMember())
+        return draft.block("node.silent",
+                           Message::tr("%1 is a cluster member, but this computer cannot reach it. "
+                                       "Restore that connection first",
+                                       name));
+    if (powerProof(draft.node(), draft.snapshot) == PowerProof::Off) {
+        reportBmcPath(draft.plan, draft.route, draft.snapshot);
+        draft.add(powerStep(draft.route, PowerState::On));
+    } else {
+        draft.warn("restore.power",
+                   Message::tr("No BMC reports that %1 is off, so the job only waits for it. If it "
+                               "is off or hung, power it on or reset it first",
+                               name));
+    }
+    draft.add(awaitSameSystemStep(draft.node()));
+}
+
+// A ban would evict the guests that the node already runs.
+bool addHold(RestoreDraft &draft)
+{
+    if (draft.holdOn(draft.node()) != NodeHold::None)
+        return true;
+    if (!draft.stack.holding || !guestsOn(draft.node(), draft.snapshot).isEmpty())
+        return false;
+    std::optional<Step> hold = draft.stack.holding->holdStep(draft.node(), draft.snapshot);
+    if (hold)
+        draft.add(std::move(*hold));
+    return hold.has_value();
+}
+
+ActionPlan withMovesBack(ActionPlan plan, const RestoreStack &stack, const Verb &verb,
+                         const QList<GuestView> &guests)
+{
+    if (!plan.blocked()) {
+        for (const GuestView &guest : guests) {
+            if (plan.changes.guests.contains(guest.id))
+                continue;
+            expectMigration(plan, {guest}, verb.node);
+            plan.steps.push_back(moveBackStep(stack, guest, verb.node));
+        }
+    }
+    return withCompletion(std::move(plan), [&stack, verb, guests](const ActionPlan &completed) {
+        return withMovesBack(completed, stack, verb, guests);
+    });
+}
+
+QList<GuestView> guestsToMoveBack(RestoreDraft &draft)
+{
+    QList<GuestView> guests;
+    for (const int id : draft.verb.moreGuests) {
+        const std::optional<GuestView> guest = guestWithId(id, draft.snapshot);
+        if (!guest || !guest->highlyAvailable)
+            draft.block("restore.guest",
+                        Message::tr("Only a guest under HA can be moved back by this job"));
+        else if (guest->hosts == QList{draft.peer})
+            guests << *guest;
+    }
+    return guests;
+}
+
+// A doubtful node is better than none, so the user may end the hold without its proofs.
+ActionPlan planAdmissionAlone(const RestoreDraft &draft, const Message &doubt)
+{
+    const auto withDoubt = [doubt, node = draft.node()](ActionPlan plan) {
+        if (doubt.isEmpty())
+            return plan;
+        addFindingsOnce(
+            plan,
+            {{.id = u"restore.unproved"_s,
+              .severity = Severity::Warning,
+              .text = Message::tr("%1 is not proved: %2", {node.text(), MessageList{doubt}})}});
+        plan.confirmation = {ConfirmationKind::TypeName, node.text(), true};
+        return plan;
+    };
+    return withCompletion(withDoubt(draft.stack.holding->planAdmission(draft.verb, draft.snapshot)),
+                          withDoubt);
+}
+
+void addRestorationSteps(RestoreDraft &draft)
+{
+    const bool hasRejoined = draft.hasRejoined();
+    draft.expect(draft.isMember() ? NodeChange::ServesAgain : NodeChange::Joins);
+    draft.plan.changes.dataUnpredicted = true;
+    const bool isHeld = addHold(draft);
+    if (!draft.isNodeReachable())
+        addBoot(draft);
+    if (!hasRejoined)
+        draft.add(restoreMembershipStep(draft.stack, draft.node()));
+    if (!replicationOf(draft.snapshot).isEmpty())
+        draft.add(awaitCopyStep(draft.stack, draft.node()));
+    if (isHeld && draft.stack.holding) {
+        draft.add(checkFitnessStep(*draft.stack.holding, draft.node()));
+        draft.add(admissionStep(*draft.stack.holding, draft.node()));
+    } else if (!hasRejoined) {
+        draft.note("restore.notHeld",
+                   Message::tr("HA may use %1 as soon as it has joined", {draft.node().text()}));
+    }
+}
+} // namespace
+
+ActionPlan planRestoration(const RestoreStack &stack, const Verb &verb,
+                           const ClusterSnapshot &snapshot)
+{
+    const char *title = QT_TRANSLATE_NOOP("Core", "Restore redundancy with %1");
+    RestoreDraft draft{{{verb, snapshot, nodePlan(verb, snapshot, title)}}, stack};
+    if (draft.plan.blocked())
+        return draft.plan;
+    draft.requireOneClick();
+    const NodeHold hold = draft.holdOn(verb.node);
+    if (hold != NodeHold::None && draft.survivor.isEmpty() && draft.hasRejoined())
+        return planAdmissionAlone(draft, Message::tr("the other node is lost"));
+    checkWhatCameBack(draft);
+    if (!draft.plan.blocked())
+        checkSurvivor(draft);
+    const QList<GuestView> guests = guestsToMoveBack(draft);
+    if (draft.plan.blocked())
+        return draft.finishPlan();
+    const bool isComplete = draft.hasRejoined() && areReplicasInSync(snapshot);
+    if (isComplete && hold != NodeHold::None && stack.holding) {
+        const Expected<void> fit = stack.holding->checkFit(verb.node, snapshot);
+        return withMovesBack(planAdmissionAlone(draft, fit ? Message() : fit.error().what), stack,
+                             verb, guests);
+    }
+    if (isComplete)
+        draft.block(
+            "restore.nothing",
+            Message::tr("%1 is in service, and no copy of the data is behind", {verb.node.text()}));
+    else
+        addRestorationSteps(draft);
+    return withMovesBack(draft.finishPlan(), stack, verb, guests);
+}
+
+QString stageBeforeRestoration(const ActionPlan &plan)
+{
+    if (firstWith(plan.findings, &Finding::id, u"restore.newSystem"_s))
+        return u"replace-node"_s;
+    return firstWith(plan.findings, &Finding::id, u"restore.lostDisk"_s) ? u"replace-disk"_s
+                                                                         : QString();
+}
+
+bool hasNothingToRestore(const ActionPlan &plan)
+{
+    return firstWith(plan.findings, &Finding::id, u"restore.nothing"_s) != nullptr;
+}
+} // namespace Core

@@ -1,0 +1,247 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/node/restoresteps.h"
+
+#include "core/action/drbd/drbdsteps.h"
+#include "core/action/node/nodedraft.h"
+#include "core/action/run/nestedplan.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/limitedshell.h"
+#include "core/model/facts/newsystem.h"
+#include "core/model/prediction/clusterkind.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// A node that has joined starts its DRBD well within this time.
+constexpr auto replicaConnectionTimeout = 10min;
+// DRBD passes through Diskless and StandAlone while it starts.
+constexpr auto replicaFaultPatience = 30s;
+
+QString guestsInterruptedBy(const ActionPlan &plan)
+{
+    QStringList names;
+    for (const GuestChange &change : plan.changes.guests) {
+        if (change.kind == GuestChangeKind::Restarts || change.kind == GuestChangeKind::Stops)
+            names << change.name;
+    }
+    return names.join(u", "_s);
+}
+
+// Why the copy will not complete by itself.
+Message copyObstacle(const RestoreStack &stack, const NodeName &node,
+                     const ClusterSnapshot &snapshot)
+{
+    for (const ReplicationView &view : replicationOf(snapshot)) {
+        for (const auto &[side, resource] : view.sides.asKeyValueRange()) {
+            if (freshFact(snapshot, side, &Machine::drbd)
+                && connectionOf(resource) == DrbdConnection::StandAlone)
+                return Message::tr("%1 is StandAlone on %2, possibly after a split brain. Repair "
+                                   "it on the Replication page, then resume this job",
+                                   {view.name.text(), side.text()});
+        }
+    }
+    return lostDiskObstacle(stack, node, snapshot);
+}
+
+std::optional<SyncProgress> longestResync(const ClusterSnapshot &snapshot)
+{
+    std::optional<SyncProgress> longest;
+    for (const ReplicationView &view : replicationOf(snapshot)) {
+        if (view.sync && (!longest || view.sync->left > longest->left))
+            longest = view.sync;
+    }
+    return longest;
+}
+
+Expected<void> followCopy(Shell &shell, const RestoreStack &stack, const NodeName &node)
+{
+    std::chrono::milliseconds advancedAt = shell.clock().elapsed();
+    std::chrono::milliseconds soundAt = advancedAt;
+    for (SnapshotPtr now = shell.freshSnapshot();; now = shell.latestSnapshot()) {
+        const std::chrono::milliseconds time = shell.clock().elapsed();
+        if (!now->machines.isEmpty() && areReplicasInSync(*now))
+            return {};
+        const Message obstacle = copyObstacle(stack, node, *now);
+        if (obstacle.isEmpty())
+            soundAt = time;
+        else if (time - soundAt > replicaFaultPatience)
+            return conditionNotMetError(obstacle);
+        if (const std::optional<SyncProgress> sync = longestResync(*now)) {
+            shell.reportProgress(progressOf(*sync));
+            advancedAt = time;
+        }
+        if (time - advancedAt > replicaConnectionTimeout || !shell.sleepFor(1s))
+            return conditionNotMetError(Message::tr("The copies are not in sync yet"));
+    }
+}
+
+// A step that has verified its result when `run` returns.
+Step selfVerifyingStep(StepInfo info, const std::function<Expected<void>(Shell &)> &run)
+{
+    return requireReply({std::move(info), run, [](Shell &) { return Expected<void>(); }});
+}
+
+Expected<void> moveBackIfLive(Shell &shell, const RestoreStack &stack, const GuestView &guest,
+                              const NodeName &node)
+{
+    if (guestRunsOnCondition(guest.id, {node})(*shell.freshSnapshot()))
+        return {};
+    const Expected<FreshPlan> move = planNested(shell, [&](const ClusterSnapshot &now) {
+        return stack.planMigration({.kind = VerbKind::Migrate, .target = node, .vmid = guest.id},
+                                   now);
+    });
+    if (move && guestsInterruptedBy(move->plan).isEmpty()
+        && !firstWith(move->plan.findings, &Finding::id, u"impact.constraint"_s))
+        return runNested(shell, *move);
+    const Message reason = move ? Message::tr("moving it needs a restart or a lasting constraint")
+                                : move.error().what;
+    shell.reportFinding({.id = u"restore.notMoved"_s,
+                         .severity = Severity::Warning,
+                         .text = Message::tr("%1 was not moved back: %2",
+                                             {guestName(guest), MessageList{reason}})});
+    return {};
+}
+} // namespace
+
+Message newSystemObstacle(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const Machine &machine = machineOf(snapshot, node);
+    if (hasUntrustedHostKey(machine))
+        return Message::tr("The host key of %1 is not trusted. If the node was reinstalled, give "
+                           "its new fingerprint to “Node replacement” on the Setup page, or to "
+                           "--host-key",
+                           {node.text()});
+    if (hasNewSystem(machine, snapshot))
+        return Message::tr("%1 has a new system. Continue with “Node replacement” on the Setup "
+                           "page, or run “binomectl node CLUSTER restore %1”",
+                           {node.text()});
+    return {};
+}
+
+Message lostDiskObstacle(const RestoreStack &stack, const NodeName &node,
+                         const ClusterSnapshot &snapshot)
+{
+    const auto isDiskless = [&node](const ReplicationView &view) {
+        const auto side = view.sides.constFind(node);
+        return side != view.sides.cend() && side->disk == DiskState::Diskless;
+    };
+    const bool hasLostDisk = freshFact(snapshot, node, &Machine::drbd)
+        && std::ranges::any_of(replicationOf(snapshot), isDiskless);
+    if (!hasLostDisk && !(stack.hasStorageFailure && stack.hasStorageFailure(node, snapshot)))
+        return {};
+    return Message::tr("DRBD cannot use the disk of %1. Continue with “Disk replacement” on the "
+                       "Setup page, or run “binomectl node CLUSTER restore %1”",
+                       {node.text()});
+}
+
+bool areReplicasInSync(const ClusterSnapshot &snapshot)
+{
+    const QList<NodeName> nodes = nodesOf(snapshot);
+    return std::ranges::all_of(replicationOf(snapshot), [&](const ReplicationView &view) {
+        return std::ranges::all_of(nodes, [&](const NodeName &node) {
+            const auto side = view.sides.constFind(node);
+            return freshFact(snapshot, node, &Machine::drbd) && side != view.sides.cend()
+                && side->disk == DiskState::UpToDate && isConnected(connectionOf(*side));
+        });
+    });
+}
+
+Expected<void> runWithoutOutage(Shell &shell, const Planner &planner)
+{
+    return planNested(shell, planner).and_then([&shell](const FreshPlan &part) -> Expected<void> {
+        if (const QString guests = guestsInterruptedBy(part.plan); !guests.isEmpty())
+            return refused(Message::tr("“%1” would interrupt %2. Run Restore redundancy again to "
+                                       "review and confirm that",
+                                       {MessageList{part.plan.title}, guests}));
+        return runNested(shell, part);
+    });
+}
+
+Step awaitSameSystemStep(const NodeName &node)
+{
+    const Condition answers = conditionFrom(
+        [node](const ClusterSnapshot &now) {
+            const Machine &machine = machineOf(now, node);
+            return !newSystemObstacle(node, now).isEmpty()
+                || freshFact(machine, machine.configuration);
+        },
+        Message::tr("%1 has not booted yet", {node.text()}));
+    const auto identify = [node, answers](Shell &shell) {
+        return awaitCondition(shell, answers).and_then([&]() -> Expected<void> {
+            const Message obstacle = newSystemObstacle(node, *shell.latestSnapshot());
+            return obstacle.isEmpty() ? Expected<void>() : conditionNotMetError(obstacle);
+        });
+    };
+    return watchStep(
+        {.title = Message::tr("Wait for %1, and check that it has the same system", {node.text()}),
+         .preview = u"ssh "_s + node.text(),
+         .timeout = bootTimeout,
+         .mayStopWatching = true},
+        identify);
+}
+
+Step restoreMembershipStep(const RestoreStack &stack, const NodeName &node)
+{
+    const Condition hasRejoined = conditionFrom(
+        [&stack, node](const ClusterSnapshot &now) { return stack.hasRejoined(node, now); },
+        Message::tr("%1 has not joined the cluster yet", {node.text()}));
+    return {{.title = Message::tr("Rejoin %1 to the cluster", {node.text()}),
+             .preview = stack.rejoinPreview,
+             .timeout = 2 * bootTimeout,
+             .mayStopWatching = true,
+             .runsUnattended = true},
+            [&stack, node](Shell &shell) { return stack.rejoin(shell, node); },
+            [hasRejoined](Shell &shell) { return awaitWithin(shell, 2min, hasRejoined); }};
+}
+
+Step awaitCopyStep(const RestoreStack &stack, const NodeName &node)
+{
+    return watchStep({.title = Message::tr("Copy the data to %1", {node.text()}),
+                      .preview = u"drbdadm dstate all"_s,
+                      .timeout = 72h,
+                      .mayStopWatching = true},
+                     [&stack, node](Shell &shell) { return followCopy(shell, stack, node); });
+}
+
+Step checkFitnessStep(const NodeHolding &holding, const NodeName &node)
+{
+    const auto check = [&holding, node](Shell &shell) {
+        return awaitCondition(
+            shell, [&](const ClusterSnapshot &now) { return holding.checkFit(node, now); });
+    };
+    return watchStep(
+        {.title = Message::tr("Check the fencing and the storage of %1", {node.text()}),
+         .preview = u"stonith_admin --list "_s + node.text(),
+         .timeout = 5min,
+         .mayStopWatching = true},
+        check);
+}
+
+Step admissionStep(const NodeHolding &holding, const NodeName &node)
+{
+    const Planner admit = [&holding, node](const ClusterSnapshot &now) {
+        return holding.planAdmission({VerbKind::RestoreNode, node}, now);
+    };
+    return selfVerifyingStep({.title = Message::tr("Allow guests on %1", {node.text()}),
+                              .preview = holding.admissionPreview,
+                              .timeout = 15min},
+                             [admit](Shell &shell) { return runWithoutOutage(shell, admit); });
+}
+
+Step moveBackStep(const RestoreStack &stack, const GuestView &guest, const NodeName &node)
+{
+    return selfVerifyingStep(
+        {.title = Message::tr("Migrate %1 back to %2, if it can move live",
+                              {guestName(guest), node.text()}),
+         .preview = u"binomectl guest CLUSTER migrate %1 %2"_s.arg(
+             shortGuestName(guest.id, guest.name), node.text()),
+         .timeout = 2h,
+         .isSkippable = true},
+        [&stack, guest, node](Shell &shell) { return moveBackIfLive(shell, stack, guest, node); });
+}
+} // namespace Core

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/node/restoreplan.h"
+
+namespace Core
+{
+// Why the job cannot continue with this system on the node. Empty if it can.
+Message newSystemObstacle(const NodeName &node, const ClusterSnapshot &snapshot);
+Message lostDiskObstacle(const RestoreStack &stack, const NodeName &node,
+                         const ClusterSnapshot &snapshot);
+bool areReplicasInSync(const ClusterSnapshot &snapshot);
+
+// Runs another plan, unless it would stop or restart a guest.
+Expected<void> runWithoutOutage(Shell &shell, const Planner &planner);
+
+Step awaitSameSystemStep(const NodeName &node);
+Step restoreMembershipStep(const RestoreStack &stack, const NodeName &node);
+Step awaitCopyStep(const RestoreStack &stack, const NodeName &node);
+Step checkFitnessStep(const NodeHolding &holding, const NodeName &node);
+Step admissionStep(const NodeHolding &holding, const NodeName &node);
+// Leaves the guest where it is if it cannot move live.
+Step moveBackStep(const RestoreStack &stack, const GuestView &guest, const NodeName &node);
+} // namespace Core
