@@ -110,7 +110,8 @@ scene_restore()
         with_boot n1 node restore n1 --move-back vm1
         runs vm1 n1
     else # its resources prefer n1, and restart to move there
-        fails with_boot n1 node restore n1
+        wait_for "$patience" rm "$world/n1/in-firmware" &
+        fails act node restore n1
         output_matches 'would interrupt'
         shows 'Online: \[ n1 n2 \]'
         all_run n2

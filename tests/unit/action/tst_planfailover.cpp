@@ -99,10 +99,10 @@ private slots:
         using enum VerbKind;
         // These verbs need no summary, because their plans list the nodes or guests that change.
         const QList<VerbKind> describedByImpact{
-            Migrate,       EmptyNode,      Maintenance,   EndMaintenance, StopHa,    StartHa,
-            LeaveCluster,  JoinCluster,    RebootNode,    ShutDownNode,   PowerSoft, StopBoth,
-            ColdStart,     UpdateNodes,    StartGuest,    ShutdownGuest,  Relocate,  TakeOverGuest,
-            EnableService, DisableService, RestartService};
+            Migrate,       EmptyNode,      Maintenance,    EndMaintenance, StopHa,    StartHa,
+            LeaveCluster,  JoinCluster,    RebootNode,     ShutDownNode,   PowerSoft, StopBoth,
+            ColdStart,     UpdateNodes,    StartGuest,     ShutdownGuest,  Relocate,  TakeOverGuest,
+            EnableService, DisableService, RestartService, RestoreNode};
         const ClusterSnapshot snapshot = readyCmanPair();
         for (const VerbEntry &entry : allVerbs()) {
             ActionPlan plan;
