@@ -123,7 +123,7 @@ behaviour "a reinstalled node is fenced again, and stays held although the resou
 forget_cluster n2
 on n1 cibadmin --create --scope constraints --xml-text '<rsc_location id="home" rsc="web" node="n2" score="100"/>'
 since=$(date +%s)
-exits_with 77 'Prepare n2.*Test fencing of n2.*Copy the data to n2.*would interrupt web' \
+exits_with 1 'Prepare n2.*Test fencing of n2.*Copy the data to n2.*would interrupt web' \
     node restore n2 --yes --confirm n2 --bmc-password-file <(say throw-away)
 [ "$(xargs <"$world/fenced")" = "$(xargs <"$world/fenced-by-setup") n2" ]
 cp "$world/fenced" "$world/fenced-by-setup"
@@ -134,6 +134,7 @@ on n1 journalctl --quiet --since "@$since" >"$world/journal"
 grep -q corosync "$world/journal"
 appears_nowhere -E 'Quorum lost|stop operation for web' "$world/journal"
 exits_with 0 'Done and verified' node restore n2 --yes --reason test
+[[ $(ctl problems) != *'not finished'* ]]
 wait_for_crm_mon 'web[^*]*Started n2'
 on n1 cibadmin --delete --xpath "//rsc_location[@id='home']"
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/action/node/restoreplan.h"
+#include "core/model/facts/guests.h"
 
 namespace Core
 {

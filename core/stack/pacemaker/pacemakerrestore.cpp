@@ -8,6 +8,7 @@
 #include "core/action/steps/limitedshell.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/drbdfencing.h"
+#include "core/model/health/jobs.h"
 #include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
 #include "core/stack/pacemaker/pacemakerhold.h"
@@ -137,6 +138,11 @@ ActionPlan planEndOfHold(const Verb &verb, const ClusterSnapshot &snapshot)
     const NodeName by = reporterAbout(node, snapshot);
     if (by.isEmpty())
         blockWithoutPacemaker(draft.plan);
+    // A node replacement stops at this point if the admission would restart a resource.
+    for (const Job &job : jobsOf(snapshot)) {
+        if (job.state == JobState::Unfinished && job.intent.subject == u"replace-node")
+            draft.plan.finishesJobs << job.id();
+    }
     const ChangeGoal isReleased = [node](const PacemakerStatus &status) {
         return holdOf(node, status) == NodeHold::None ? Message()
                                                       : Message::tr("%1 is held", {node.text()});
