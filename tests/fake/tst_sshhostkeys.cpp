@@ -135,7 +135,7 @@ void TstSshHostKeys::aConfirmedFingerprintReplacesAndRevokesTheOldKey()
     const QByteArray own = server.hostKeyLine() + '\n';
     for (const QByteArray &line : QByteArrayList{"@revoked " + host + own, "node2 " + own}) {
         QVERIFY(fill(m_knownHosts, old + line));
-        QVERIFY2(!isAccepted({fingerprintOf(server)}), line);
+        QVERIFY2(!isAccepted({fingerprintOf(server)}), line.constData());
     }
     QCOMPARE(m_hostKeys.size(), 0);
 }

@@ -6,6 +6,7 @@
 #include "core/action/node/restoresteps.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/prediction/clusterkind.h"

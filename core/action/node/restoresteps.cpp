@@ -7,6 +7,7 @@
 #include "core/action/run/nestedplan.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/limitedshell.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/newsystem.h"
 #include "core/model/prediction/clusterkind.h"
 
