@@ -8,6 +8,7 @@
 #include "core/model/facts/newsystem.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/health/lostnodeadvice.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
@@ -56,8 +57,6 @@ private:
     Problem withOutage(Problem problem, const MissingGuests &down) const;
     Message expectedRestartText(std::chrono::milliseconds delay) const;
 
-    Message troubleshootingHint() const;
-    Remedy recoveryRemedy() const;
     bool cannotFence() const;
     Problem fencingFailedProblem() const;
     Problem fencing() const;
@@ -149,25 +148,6 @@ Message NodeAssessment::expectedRestartText(std::chrono::milliseconds delay) con
                        {m_peer.name.text(), m_node.contact.since->addMSecs(delay.count())});
 }
 
-Message NodeAssessment::troubleshootingHint() const
-{
-    const QList<Argument> name{m_node.name.text()};
-    if (hasNewSystem(m_node, m_snapshot))
-        return Message::tr("%1 has a new system, without this cluster's configuration", name);
-    if (hasUntrustedHostKey(m_node))
-        return Message::tr("The host key of %1 is not trusted. It may have been reinstalled", name);
-    return isMachineReachable(m_node)
-        ? Message::tr("Check the cluster links and the cluster log of %1", name)
-        : Message::tr("Check the power and the network of %1", name);
-}
-
-Remedy NodeAssessment::recoveryRemedy() const
-{
-    if (kindOf(m_snapshot).canRestoreNodes() && reportsQuorum(m_peer))
-        return Remedy::RestoreNode;
-    return isConfirmedOff(m_node, m_snapshot) ? Remedy::PowerOn : Remedy::None;
-}
-
 bool NodeAssessment::cannotFence() const
 {
     const ClusterKind &kind = kindOf(m_snapshot);
@@ -209,7 +189,7 @@ Problem NodeAssessment::fencing() const
     const char *text = usesResourceTerms(m_snapshot)
         ? QT_TRANSLATE_N_NOOP("Core", "%2 unreachable, %1 is fencing it; %n resource(s) down (%3)")
         : QT_TRANSLATE_N_NOOP("Core", "%2 unreachable, %1 is fencing it; %n guest(s) down (%3)");
-    problem.nextStep = troubleshootingHint();
+    problem.nextStep = hintForLostNode(m_node, m_snapshot);
     if (isMachineReachable(m_node)) {
         problem.summary = kindOf(m_snapshot).fenceReason(m_node.name, m_snapshot);
     } else if (down.count == 0) {
@@ -267,7 +247,7 @@ Problem NodeAssessment::afterFencingProblem() const
         return withOutage(problem, down);
     }
     problem.summary = Message::tr("No redundancy: %2 is offline, running on %1 only", arguments);
-    problem.remedy = recoveryRemedy();
+    problem.remedy = remedyForLostNode(m_node, m_peer, m_snapshot);
     if (!isConfirmedOff(m_node, m_snapshot))
         return problem;
     problem.nextStep = m_node.order && hasTimeElapsed(m_node.order->at, expectedPowerOnTime)
@@ -363,7 +343,7 @@ Problem NodeAssessment::nodeLostProblem() const
                                   Message::tr("%1 is not in the cluster", {m_node.name.text()}));
     problem.verdict = VerdictKind::Failover;
     problem.consequence = Message::tr("if %1 also fails, all services stop", m_names.first(1));
-    problem.nextStep = troubleshootingHint();
+    problem.nextStep = hintForLostNode(m_node, m_snapshot);
     return problem;
 }
 
@@ -391,7 +371,7 @@ std::optional<Problem> NodeAssessment::problem() const
         return fencing();
     Problem problem = nodeLostProblem();
     if (hasLeftCluster(m_node, m_snapshot) || hasNewSystem(m_node, m_snapshot)) {
-        problem.remedy = recoveryRemedy();
+        problem.remedy = remedyForLostNode(m_node, m_peer, m_snapshot);
         return problem;
     }
     if (!isOutsideCluster(m_node))

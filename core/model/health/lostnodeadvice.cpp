@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/lostnodeadvice.h"
+
+#include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
+#include "core/model/facts/newsystem.h"
+#include "core/model/facts/powerproof.h"
+#include "core/model/health/nodedeparture.h"
+#include "core/model/prediction/clusterkind.h"
+
+namespace Core
+{
+Message hintForLostNode(const Machine &node, const ClusterSnapshot &snapshot)
+{
+    const QList<Argument> name{node.name.text()};
+    if (hasNewSystem(node, snapshot))
+        return Message::tr("%1 has a new system, without this cluster's configuration", name);
+    if (hasUntrustedHostKey(node))
+        return Message::tr("The host key of %1 is not trusted. It may have been reinstalled", name);
+    return isMachineReachable(node)
+        ? Message::tr("Check the cluster links and the cluster log of %1", name)
+        : Message::tr("Check the power and the network of %1", name);
+}
+
+Remedy remedyForLostNode(const Machine &node, const Machine &peer, const ClusterSnapshot &snapshot)
+{
+    if (kindOf(snapshot).canRestoreNodes() && reportsQuorum(peer))
+        return Remedy::RestoreNode;
+    return isConfirmedOff(node, snapshot) ? Remedy::PowerOn : Remedy::None;
+}
+} // namespace Core
