@@ -32,6 +32,8 @@ QByteArray encodeForLoginShell(const QByteArray &posixLine)
         }
         if (isLiteralInEveryShell(c))
             line += c;
+        else if (c == '\n')
+            line += "\\n"; // shorter, and Linux limits the whole line to 128 KiB
         else
             line += "\\0" + QByteArray::number(uchar(c), 8).rightJustified(3, '0');
     }
