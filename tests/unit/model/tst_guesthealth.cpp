@@ -45,7 +45,7 @@ private slots:
     void guestOfAnUnreachableOwnerIsUnknown();
     void nonHaGuestOnAnUnreachableNodeIsNotGreen();
     void nonHaGuestIsDownWithItsNode();
-    void haGuestIsUnknownUntilItsNodeIsFenced();
+    void haGuestIsDownOnceItsNodeIsProvedOff();
     void allGuestsOfAnUnreachableNodeAreNamed();
     void severalStoppedGuestsAreAllNamed();
     void stoppedGuestThatStartsAtBootIsBad();
@@ -143,9 +143,12 @@ void TstGuestHealth::nonHaGuestIsDownWithItsNode()
     QCOMPARE(healthOf(withNode2Off(s)).service.state, VerdictState::Ok);
 }
 
-void TstGuestHealth::haGuestIsUnknownUntilItsNodeIsFenced()
+void TstGuestHealth::haGuestIsDownOnceItsNodeIsProvedOff()
 {
-    const Verdict verdict = healthOf(withNode2Off(healthy())).service;
+    QCOMPARE(healthOf(withNode2Off(healthy())).service.state, VerdictState::Bad);
+    ClusterSnapshot s = healthy();
+    silence(s, 2);
+    const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
     QVERIFY(rendered(verdict.reason).contains(QStringLiteral("its node node2 is unreachable")));
 }
