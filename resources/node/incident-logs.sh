@@ -32,6 +32,7 @@ relevant() {
         | filter -v "repeated=$repeated" -v "programs=$programs" -v "faults=$faults" "$thinning" | tail -n 10000
 }
 # Of the lines that differ only in their numbers, three in ten minutes and the newest 60 are kept.
+# shellcheck disable=SC2016 # awk's variables
 symptomatic() {
     echo '=='
     grep -a -i -E -e "$symptoms" | grep -a -i -v -E -e "$routine" | tail -n 50000 | filter '
