@@ -9,6 +9,7 @@
 #include <QApplication>
 #include <QPaintEvent>
 #include <QTest>
+#include <QTimer>
 
 using namespace Gui;
 
@@ -30,13 +31,16 @@ struct Desk {
     MainWindow window;
 };
 
-// Counts paint events until painting has settled.
+// Counts paint events until painting has settled. Periodic timers are suspended, because the clocks
+// and ages that they advance are not the result of a change.
 class PaintRecorder : public QObject
 {
 public:
     PaintRecorder() { qApp->installEventFilter(this); }
     bool eventFilter(QObject *watched, QEvent *event) override
     {
+        if (const auto *timer = qobject_cast<QTimer *>(watched); timer && !timer->isSingleShot())
+            return event->type() == QEvent::Timer;
         if (event->type() == QEvent::LayoutRequest) // may trigger a later paint
             ++layouts;
         if (event->type() != QEvent::Paint)
@@ -77,6 +81,8 @@ class TstRepaint : public QObject
 {
     Q_OBJECT
 private slots:
+    void initTestCase() { QApplication::setCursorFlashTime(0); } // the editor's caret would blink
+
     void counterChangesCauseNoRepaint_data()
     {
         QTest::addColumn<QString>("panel");
