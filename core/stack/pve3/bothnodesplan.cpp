@@ -282,12 +282,17 @@ void planColdStart(BothDraft &draft)
                             both(quorateCondition(draft.first()), quorateCondition(draft.other))));
     for (const NodeName &node : {draft.first(), draft.other})
         draft.add(joinDomainStep(node, node));
-    draft.add(conditionStep(
-        Message::tr("Wait for rgmanager to start on %1 and %2",
-                    {draft.first().text(), draft.other.text()}),
-        "clustat", bootTimeout,
-        both(haManagerReadyCondition(draft.first()), haManagerReadyCondition(draft.other))));
-    draft.add(awaitReplicationStep(draft.other, draft.first()));
+    const Condition managersRun
+        = both(haManagerReadyCondition(draft.first()), haManagerReadyCondition(draft.other));
+    draft.add(conditionStep(Message::tr("Wait for rgmanager to start on %1 and %2",
+                                        {draft.first().text(), draft.other.text()}),
+                            "clustat", bootTimeout, managersRun));
+    // A node that is fenced during this wait reconnects DRBD before it starts rgmanager.
+    Step replication = awaitReplicationStep(draft.other, draft.first());
+    replication.verify = [awaitCopies = replication.verify, managersRun](Shell &shell) {
+        return awaitCopies(shell).and_then([&] { return awaitCondition(shell, managersRun); });
+    };
+    draft.add(std::move(replication));
 }
 } // namespace
 
