@@ -34,15 +34,19 @@ exec sudo -n /usr/local/lib/binome/binome-query binome probe $probe;; esac
 '
 )";
 
-// The probe in the form that the scripts expect.
-QByteArray probeScriptArguments(const Probe &probe)
+QString scriptOf(const Probe &probe)
+{
+    return QString::fromUtf8(probe.file.isEmpty() ? probe.script
+                                                  : "exec cat " + quoted(probe.file));
+}
+
+// The probe in the form that the scripts expect. Its own script is the shell's argument `position`.
+QByteArray probeScriptArguments(const Probe &probe, qsizetype position)
 {
     const qint64 seconds = std::max<qint64>(1, (probe.timeout.count() + 999) / 1000);
-    const QByteArray script
-        = probe.file.isEmpty() ? probe.script : "exec cat " + quoted(probe.file);
     return ' ' + QByteArray::number(seconds) + ' ' + QByteArray::number(probe.outputCap) + ' '
         + plainId(probe.id) + ' ' + quoted(probe.file) + " \"${BINOME_PROBES:+probe="
-        + plainId(probe.id) + ";$V}\"" + quoted(QString::fromUtf8(script)) + ' '
+        + plainId(probe.id) + ";$V}${" + QByteArray::number(position) + "}\" "
         + QByteArray::number(qint64(probe.traces.cacheLifetime.count())) + ' '
         + quoted(probe.traces.files.join(u'\n')) + ' ' + quoted(probe.traces.uncacheablePattern)
         + ' ' + quoted(probe.traces.whole) + ' '
@@ -66,20 +70,24 @@ bool mayBufferResults(ProbeChannel kind)
     return kind != ProbeChannel::Heavy;
 }
 
-// The reader is an argument, because quoting it inside the script would make it much longer.
+// The reader and the probes are arguments: quoted inside the script, each of their apostrophes
+// would take three times as much of the limited command line.
 Command channelCommand(const ChannelScript &channel, bool sudo)
 {
     QByteArray script = QByteArray(prologue) + installedProbes + "N=" + channel.nonce
         + " m=" + channel.marker + " P=$1\nset --";
-    for (const Probe &probe : channel.probes)
-        script += probeScriptArguments(probe);
+    QStringList programs{nodeReaderProgram()};
+    for (const Probe &probe : channel.probes) {
+        programs << scriptOf(probe);
+        script += probeScriptArguments(probe, programs.size());
+    }
     script
         += "\nif perl -e 'use strict; use warnings' 2>/dev/null; then exec perl -e \"$P\" $N $m ";
     script += mayBufferResults(channel.kind) ? '1' : '0';
     script += QByteArray(" \"$@\"; fi\n") + findTimeout
         + nodeScript(QStringLiteral("reader.sh")).toUtf8();
     Command command = shellCommand(script, sudo);
-    command.arguments << QStringLiteral("sh") << nodeReaderProgram();
+    command.arguments << QStringLiteral("sh") << programs;
     return command;
 }
 

@@ -33,7 +33,7 @@ QByteArray encodeForLoginShell(const QByteArray &posixLine)
         if (isLiteralInEveryShell(c))
             line += c;
         else if (c == '\n')
-            line += "\\n"; // shorter, and Linux limits the whole line to 128 KiB
+            line += "\\n"; // shorter than octal
         else
             line += "\\0" + QByteArray::number(uchar(c), 8).rightJustified(3, '0');
     }
@@ -44,6 +44,14 @@ QByteArray encodeForLoginShell(const QByteArray &posixLine)
 QByteArray lineWithPidHeader(const Command &command)
 {
     return encodeForLoginShell("echo " + mark.toByteArray() + "$$; exec " + shellLine(command));
+}
+
+Error commandTooLongError(qsizetype length)
+{
+    return {ErrorKind::Refused,
+            Message::tr("The command was not sent: it takes %1, and a machine accepts at most %2",
+                        {Bytes{length}, Bytes{longestCommandLine}}),
+            {}};
 }
 
 QByteArray killLine(qint64 pid, bool sudo)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/command.h"
+#include "core/base/error.h"
 
 #include <optional>
 
@@ -15,6 +16,11 @@ namespace Core
 {
 // The command line for sshd's shell. It prints the PID on the first line of stdout.
 QByteArray lineWithPidHeader(const Command &command);
+
+// The line is one argument of the login shell, which Linux limits to 128 KiB. With a ForceCommand
+// it is an environment variable instead, whose name counts too.
+inline constexpr qsizetype longestCommandLine = 127 * 1024;
+Error commandTooLongError(qsizetype length);
 
 // Asks the process and its children to terminate (sshd gives each command a process group), and
 // waits up to two seconds. Exits with 0 if they ended. Only root can kill a command run by sudo.

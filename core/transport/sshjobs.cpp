@@ -47,9 +47,11 @@ void SshJobs::start(quint64 id, const Command &command)
     newJob.claim = command.claim;
     newJob.dispatch = command.dispatch;
     newJob.sudo = command.program == QLatin1String("sudo");
+    const QByteArray line = lineWithPidHeader(command);
     newJob.channel = std::make_unique<SshChannel>(
-        m_session, execRequests(id, lineWithPidHeader(command), command.timeout),
-        makeChannelReceiver(id));
+        m_session, execRequests(id, line, command.timeout), makeChannelReceiver(id));
+    if (line.size() > longestCommandLine)
+        return newJob.channel->end(tl::unexpected(commandTooLongError(line.size())));
     newJob.channel->hold(m_paused);
     newJob.channel->write(command.input);
     if (!command.input.isEmpty())

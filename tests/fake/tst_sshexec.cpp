@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/transport/remoteprocess.h"
 #include "core/transport/sshsession.h"
 #include "tests/fake/opensshserver.h"
 #include "tests/testmain.h"
@@ -42,6 +43,7 @@ private slots:
     void returnsOutputAndExitStatus();
     void stderrArrivesSeparately();
     void argumentsArriveUnchanged();
+    void theLongestCommandRunsAndALongerOneIsRefused();
     void exitStatus255IsNoTransportError();
     void killedCommandHasNoStatus();
     void eightMegabytesOfInputArrive();
@@ -130,6 +132,22 @@ void TstSshExec::argumentsArriveUnchanged()
     const QString nasty = QStringLiteral("a b'c\"d$(e)`f`;g|h&i<j>k*\\l\nm");
     const CommandOutput result = output({QStringLiteral("printf"), {QStringLiteral("%s"), nasty}});
     QCOMPARE(result.out, nasty.toUtf8());
+}
+
+void TstSshExec::theLongestCommandRunsAndALongerOneIsRefused()
+{
+    Command command = scriptCommand(QStringLiteral("echo ${#1}"), {QString(120'000, u'x')});
+    QString &word = command.arguments.last();
+    while (const qsizetype room = longestCommandLine - lineWithPidHeader(command).size())
+        word.resize(word.size() + room, u'x');
+    QCOMPARE(output(command).out.trimmed(), QByteArray::number(word.size()));
+
+    word += u'x';
+    const auto refused = m_session->run(command);
+    QVERIFY(waitForCommand(refused));
+    QVERIFY(!refused.result());
+    QVERIFY(logText(refused.result().error().what).startsWith(u"The command was not sent"));
+    QCOMPARE(output(shell(QStringLiteral("echo still open"))).out, QByteArray("still open\n"));
 }
 
 void TstSshExec::exitStatus255IsNoTransportError()

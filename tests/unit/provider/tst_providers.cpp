@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/collect/probescript.h"
 #include "core/stack/stacks.h"
+#include "core/transport/remoteprocess.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
 
@@ -49,6 +51,7 @@ private slots:
     void anotherStackGetsOnlyItsOwnProviders();
     void quorumServerGetsNoNodeProbes();
     void scriptsUseTheRightChannel();
+    void everyChannelFitsInACommandLine();
     void guestNamesAreReadAgainWhenAGuestMoves();
 
     void validOutputBecomesFacts_data();
@@ -81,6 +84,21 @@ void TstProviders::idsAndProbesAreUnique()
     }
     QCOMPARE(ids.size(), count);
     QCOMPARE(probes.size(), probeCount);
+}
+
+// The margin is for the collector's own probes, and for the long paths of a training node.
+void TstProviders::everyChannelFitsInACommandLine()
+{
+    QMap<ProbeChannel, QList<Probe>> channels;
+    for (const std::shared_ptr<const Provider> &each : allProviders()) {
+        for (const Probe &probe : each->probes({machine, MachineKind::Node, {}}))
+            channels[probe.channel] << probe;
+    }
+    for (const auto &[kind, probes] : channels.asKeyValueRange()) {
+        const qsizetype length
+            = lineWithPidHeader(channelCommand({probes, "nonce", "marker", kind}, true)).size();
+        QVERIFY2(length < longestCommandLine * 4 / 5, qPrintable(QString::number(length)));
+    }
 }
 
 namespace
