@@ -62,16 +62,6 @@ QString MachineSurvey::interfaceWith(const QString &address) const
     return {};
 }
 
-QMap<QString, QStringList> parseSurveyFacts(QByteArrayView text)
-{
-    QMap<QString, QStringList> facts;
-    for (const QString &line : QString::fromUtf8(text).split(u'\n')) {
-        if (const QString value = line.section(u' ', 1).trimmed(); !value.isEmpty())
-            facts[line.section(u' ', 0, 0)] << value;
-    }
-    return facts;
-}
-
 Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime &received)
 {
     MachineSurvey survey;

@@ -5,6 +5,7 @@
 #include "core/base/command.h"
 #include "core/model/facts/corosync.h"
 #include "core/model/facts/pacemaker.h"
+#include "core/parse/surveyfacts.h"
 #include "core/setup/setupspec.h"
 #include "core/setup/watcherstate.h"
 
@@ -17,7 +18,7 @@
 namespace Core
 {
 struct MachineSurvey {
-    QMap<QString, QStringList> facts; // by the names that the survey script prints
+    SurveyFacts facts; // by the names that the survey script prints
     std::chrono::seconds clockOffset{0}; // offset from the workstation's clock
     QByteArray corosyncConf; // empty if there is no file
     std::optional<CorosyncQuorum> quorum; // unset if corosync is not running
@@ -33,8 +34,6 @@ struct MachineSurvey {
     bool hasProgram(const char *name) const;
     QString interfaceWith(const QString &address) const; // empty if no interface has the address
 };
-// Facts with an empty value are left out.
-QMap<QString, QStringList> parseSurveyFacts(QByteArrayView text);
 // ParseFailed if the output is incomplete; Refused if the survey did not run as root.
 Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime &received);
 
