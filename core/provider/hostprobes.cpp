@@ -5,6 +5,7 @@
 #include "core/base/nodescript.h"
 #include "core/parse/diskhealth.h"
 #include "core/parse/hostreport.h"
+#include "core/parse/nodeconfiguration.h"
 #include "core/parse/nodestorage.h"
 #include "core/parse/sbd.h"
 #include "core/provider/answers.h"
@@ -46,7 +47,15 @@ QList<Probe> hostProbes(const MachineContext &context)
         = "root=" + quoted(context.rootPrefix) + '\n' + nodeScript(u"node-storage.sh"_s).toUtf8();
     storage.period = 60s;
     storage.facts = parseFacts<parseNodeStorage>;
-    return {probe, storage, smart};
+
+    Probe configuration = probe;
+    configuration.id = ProbeId(u"node-configuration"_s);
+    configuration.source = u"node-configuration.sh"_s;
+    configuration.script = "root=" + quoted(context.rootPrefix) + '\n'
+        + nodeScript(u"node-configuration.sh"_s).toUtf8();
+    configuration.outputCap = 1024 * 1024;
+    configuration.facts = parseFacts<parseNodeConfiguration>;
+    return {probe, storage, smart, configuration};
 }
 
 QList<Probe> sbdProbes(const MachineContext &context)

@@ -19,6 +19,7 @@
 #include "core/session/incidentlogreader.h"
 #include "core/session/incidentrecordings.h"
 #include "core/session/laststack.h"
+#include "core/session/noderecords.h"
 #include "core/session/profileparts.h"
 #include "core/session/watcherlink.h"
 #include "core/setup/setuphistory.h"
@@ -86,6 +87,11 @@ QString confHistoryPath(const QString &cluster)
     return clusterStateFilePath(cluster, QStringLiteral("configurations"));
 }
 
+QString nodeRecordsPath(const QString &cluster)
+{
+    return clusterStateFilePath(cluster, QStringLiteral("nodes"), QStringLiteral(".d"));
+}
+
 Session::Session(ClusterProfile profile, SharedSecrets secretCache)
     : m_profile(std::move(profile)), m_collector(m_store, allProviders(), bmcFactory(), m_clock),
       m_prompts(m_keychain, std::move(secretCache))
@@ -94,6 +100,7 @@ Session::Session(ClusterProfile profile, SharedSecrets secretCache)
         = clusterStateFilePath(m_profile.name, QStringLiteral("stacks"), QStringLiteral(".txt"));
     m_store.reset(m_profile.name, machinesOf(m_profile), readLastStack(stackFile));
     persistDetectedStack(m_store, stackFile);
+    recordNodeConfigurations(m_store, m_clock, nodeRecordsPath(m_profile.name));
     followAcceptedSettings(m_monitor.incidents(), m_store, m_clock, m_profile.acceptedRisks);
     m_monitor.setSetupProblems(storedSetupProblems(m_profile));
     for (const ProfileMachine &machine : m_profile.machines) {

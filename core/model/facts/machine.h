@@ -15,6 +15,7 @@
 #include "core/model/facts/hostsettings.h"
 #include "core/model/facts/job.h"
 #include "core/model/facts/linkstats.h"
+#include "core/model/facts/nodeconfiguration.h"
 #include "core/model/facts/nodestorage.h"
 #include "core/model/facts/pacemakerconfig.h"
 #include "core/model/facts/pacemakerfencer.h"
@@ -290,6 +291,7 @@ struct Machine {
     Observed<HostSettings> hostSettings;
     Observed<SmartStatus> smart;
     Observed<NodeStorage> nodeStorage;
+    Observed<NodeConfiguration> nodeConfiguration;
     Observed<SbdStatus> sbd;
     Views<BmcState> bmc; // this machine's BMC, by observer
     std::optional<PowerRequest> order; // kept until the machine responds again
