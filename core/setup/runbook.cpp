@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/runbook.h"
 
+#include "core/action/run/planrunbook.h"
 #include "core/setup/platform.h"
 
 namespace Core
@@ -20,11 +21,7 @@ QString setupRunbook(const SetupState &state)
         if (steps.empty())
             continue;
         text += u"\n## %1\n\n%2\n"_s.arg(rendered(stage.title), rendered(stage.purpose));
-        for (const Step &step : steps) {
-            // An indented block cannot be closed by its content, unlike a fenced one.
-            text += u"\n### %1\n\n    %2\n"_s.arg(
-                rendered(step.info.title), QString(step.info.preview).replace(u'\n', u"\n    "_s));
-        }
+        text += stepsAsMarkdown(steps);
     }
     return text;
 }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/openbox.h"
 
+#include "core/base/wholefile.h"
+
 #include <QPushButton>
 
 namespace Gui
@@ -48,5 +50,17 @@ QFileDialog *openSaveFileDialog(const QString &title, const QString &proposal,
     });
     dialog->open();
     return dialog;
+}
+
+void offerToSave(QWidget *parent, const QString &title, const QString &proposal,
+                 const QString &kind, const QByteArray &content)
+{
+    const auto save = [=](const QString &path) {
+        if (const Core::Expected<void> written = Core::writeAtomically(path, content); !written)
+            openMessageBox(QMessageBox::Warning, title, Core::rendered(written.error().what),
+                           written.error().detail, parent);
+    };
+    QObject::connect(openSaveFileDialog(title, proposal, {kind}, parent),
+                     &QFileDialog::fileSelected, parent, save);
 }
 } // namespace Gui

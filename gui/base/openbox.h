@@ -30,4 +30,7 @@ QMessageBox *confirmDiscard(const Question &question, QWidget &window,
 // page (*.pdf)", which is appended to a name without one. The dialog deletes itself.
 QFileDialog *openSaveFileDialog(const QString &title, const QString &proposal,
                                 const QStringList &kinds, QWidget *parent);
+// Asks for a file name with that dialog, writes the file, and reports a failure.
+void offerToSave(QWidget *parent, const QString &title, const QString &proposal,
+                 const QString &kind, const QByteArray &content);
 } // namespace Gui

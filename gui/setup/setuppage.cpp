@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/setup/setuppage.h"
 
-#include "core/base/wholefile.h"
 #include "core/setup/runbook.h"
 #include "core/setup/setupjob.h"
 #include "gui/actions/actioncenter.h"
@@ -92,15 +91,16 @@ QLayout *SetupPage::buildButtons()
 {
     QToolButton *runbook = withText(linkButton(), [] { return tr("Save as a runbook…"); });
     connect(runbook, &QToolButton::clicked, this, [this] {
-        saveFile(tr("Save the runbook"), m_checks->profile().name + u"-setup.md"_s,
-                 u"Markdown (*.md)"_s,
-                 Core::setupRunbook(m_checks->state().value_or(Core::SetupState{*m_checks->spec()}))
-                     .toUtf8());
+        offerToSave(
+            this, tr("Save the runbook"), m_checks->profile().name + u"-setup.md"_s,
+            u"Markdown (*.md)"_s,
+            Core::setupRunbook(m_checks->state().value_or(Core::SetupState{*m_checks->spec()}))
+                .toUtf8());
     });
     QToolButton *file = withText(linkButton(), [] { return tr("Export the setup file…"); });
     connect(file, &QToolButton::clicked, this, [this] {
-        saveFile(tr("Export the setup file"), m_checks->profile().name + u"-setup.json"_s,
-                 u"JSON (*.json)"_s, Core::toJson(Core::exportedSetup(m_checks->profile())));
+        offerToSave(this, tr("Export the setup file"), m_checks->profile().name + u"-setup.json"_s,
+                    u"JSON (*.json)"_s, Core::toJson(Core::exportedSetup(m_checks->profile())));
     });
     m_exports = {runbook, file};
     m_undo = withText(new QPushButton, [] { return tr("Undo…"); });
@@ -384,17 +384,5 @@ void SetupPage::requestPlan(Core::StageDirection direction)
     emit planRequested(direction == Core::StageDirection::Apply
                            ? Core::jobPlanner(stage, *m_checks->spec(), m_form->passwords())
                            : Core::stagePlanner(stage, direction, *m_checks->spec()));
-}
-
-void SetupPage::saveFile(const QString &title, const QString &name, const QString &kind,
-                         const QByteArray &content)
-{
-    connect(
-        openSaveFileDialog(title, name, {kind}, this), &QFileDialog::fileSelected, this,
-        [this, title, content](const QString &path) {
-            if (const Core::Expected<void> written = Core::writeAtomically(path, content); !written)
-                openMessageBox(QMessageBox::Warning, title, Core::rendered(written.error().what),
-                               written.error().detail, this);
-        });
 }
 } // namespace Gui

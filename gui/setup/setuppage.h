@@ -69,8 +69,6 @@ private:
     QString stepsText() const;
     QString settingsError() const;
     void requestPlan(Core::StageDirection direction);
-    void saveFile(const QString &title, const QString &name, const QString &kind,
-                  const QByteArray &content);
 
     const Theme &m_theme;
     QPointer<Core::SetupChecks> m_checks;
