@@ -20519,10 +20519,12 @@
     </message>
     <message>
         <source>Replication is paused. Copy the data that you need from the volumes on %1, then run on %2: %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La réplication est suspendue. Copiez les données utiles depuis les volumes de %1, puis exécutez sur %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>To keep the newer writes, pause replication until you have copied the volumes on %1. Run on %2: %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pour conserver ces écritures, suspendez la réplication le temps de copier les volumes de %1. Exécutez sur %2&#xa0;: %3</translation>
     </message>
     <message>
@@ -22653,10 +22655,6 @@
         <translation>Migrer ensuite cette VM vers NODE si elle peut migrer à chaud.</translation>
     </message>
     <message>
-        <source>Restore redundancy after NODE was lost: power it on or rebuild it, copy the data, and return it to service (Pacemaker and Proxmox VE 3).</source>
-        <translation>Rétablir la redondance après la perte de NODE&#xa0;: l’allumer ou le reconstruire, copier les données et le remettre en service (Pacemaker et Proxmox VE 3).</translation>
-    </message>
-    <message>
         <source>The new size for the stage grow-disk.</source>
         <translation>La nouvelle taille pour la phase grow-disk.</translation>
     </message>
@@ -22851,6 +22849,306 @@
     <message>
         <source>%1 stays held</source>
         <translation>%1 reste en attente</translation>
+    </message>
+    <message>
+        <source>%1 has a new system or a new host key. Follow “Replace a node” in the manual, then run this job again</source>
+        <translation>%1 a un nouveau système ou une nouvelle clé d’hôte. Suivez «&#xa0;Remplacer un nœud&#xa0;» dans le manuel, puis relancez cette opération</translation>
+    </message>
+    <message>
+        <source>paused replication jobs: %1</source>
+        <translation>tâches de réplication suspendues&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The jobs that would erase newer writes on %1 will be paused.</source>
+        <translation>Les tâches qui effaceraient les écritures récentes sur %1 seront suspendues.</translation>
+    </message>
+    <message>
+        <source>A blank disk will replace the failed one. Guests keep running.</source>
+        <translation>Un disque vierge remplacera le disque en panne. Les VM continuent de tourner.</translation>
+    </message>
+    <message>
+        <source>Both nodes must report their configuration</source>
+        <translation>Les deux nœuds doivent indiquer leur configuration</translation>
+    </message>
+    <message>
+        <source>The guest definitions, bridges and cluster packages match.</source>
+        <translation>Les définitions des VM, les bridges et les paquets du cluster concordent.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a date of the form YYYY-MM-DD</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une date de la forme AAAA-MM-JJ</translation>
+    </message>
+    <message>
+        <source>This computer has no such record of %1</source>
+        <translation>Cet ordinateur n’a pas cet enregistrement de %1</translation>
+    </message>
+    <message>
+        <source>The packages, bridges, disks and files of %1 were recorded on %2. To see them, run: %3</source>
+        <translation>Les paquets, bridges, disques et fichiers de %1 ont été enregistrés le %2. Pour les voir, lancez&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>Restore redundancy after NODE was lost: power it on or rebuild it, copy the data, and return it to service.</source>
+        <translation>Rétablit la redondance après la perte de NODE&#xa0;: l’allume ou le reconstruit, copie les données et le remet en service.</translation>
+    </message>
+    <message>
+        <source>After a failover, pause the ZFS replication that would erase the last writes on NODE (Proxmox VE 4 to 9).</source>
+        <translation>Après une bascule, suspend la réplication ZFS qui effacerait les dernières écritures sur NODE (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>Replace a failed ZFS disk with a blank one (Proxmox VE 4 to 9). For DRBD, see binomectl setup --help.</source>
+        <translation>Remplace un disque ZFS en panne par un disque vierge (Proxmox VE 4 à 9). Pour DRBD, voir binomectl setup --help.</translation>
+    </message>
+    <message>
+        <source>Show the differences between the nodes that affect a failover.</source>
+        <translation>Affiche les différences entre les nœuds qui influent sur une bascule.</translation>
+    </message>
+    <message>
+        <source>Print the configuration of NODE as last recorded on this computer, or as of DATE (YYYY-MM-DD).</source>
+        <translation>Affiche la dernière configuration de NODE enregistrée sur cet ordinateur, ou celle de DATE (AAAA-MM-JJ).</translation>
+    </message>
+    <message>
+        <source>Destroy the copy that was saved of a guest&apos;s disks after a failover (Proxmox VE 4 to 9).</source>
+        <translation>Détruit la copie des disques d’une VM sauvegardée après une bascule (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>Guest %1: copy saved on %2 after a failover</source>
+        <translation>VM %1&#xa0;: copie sauvegardée sur %2 après une bascule</translation>
+    </message>
+    <message>
+        <source>Install a blank disk, then run “binomectl node CLUSTER replace-disk %1”</source>
+        <translation>Installez un disque vierge, puis lancez «&#xa0;binomectl node CLUSTER replace-disk %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>it belongs to %1, but has no registered boot partition, so %2 cannot start from it if another disk fails</source>
+        <translation>il appartient à %1, mais n’a pas de partition de démarrage inscrite&#xa0;: %2 ne peut pas démarrer dessus si un autre disque tombe en panne</translation>
+    </message>
+    <message>
+        <source>On %1, run proxmox-boot-tool format and init on the EFI partition of %2. If it has none, take it offline with “zpool offline”, and replace it with a blank disk</source>
+        <translation>Sur %1, lancez proxmox-boot-tool format et init sur la partition EFI de %2. S’il n’en a pas, retirez-le avec «&#xa0;zpool offline&#xa0;», et remplacez-le par un disque vierge</translation>
+    </message>
+    <message>
+        <source>Replication is paused. To save the writes and resume it, run “binomectl node CLUSTER restore %1”</source>
+        <translation>La réplication est suspendue. Pour sauvegarder les écritures et la reprendre, lancez «&#xa0;binomectl node CLUSTER restore %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>To keep the newer writes, pause replication now. Run “binomectl node CLUSTER pause-replication %1”, or on %2: %3</source>
+        <translation>Pour conserver les écritures récentes, suspendez la réplication maintenant. Lancez «&#xa0;binomectl node CLUSTER pause-replication %1&#xa0;», ou sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>it is missing on %1, where the guests that need it cannot start</source>
+        <translation>absent de %1, où les VM qui en ont besoin ne peuvent pas démarrer</translation>
+    </message>
+    <message>
+        <source>a guest may fail or change after a failover: %1</source>
+        <translation>une VM peut échouer ou changer après une bascule&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Make it the same on both nodes. To see the whole difference, run “binomectl node CLUSTER compare”</source>
+        <translation>Alignez les deux nœuds. Pour voir toute la différence, lancez «&#xa0;binomectl node CLUSTER compare&#xa0;»</translation>
+    </message>
+    <message>
+        <source>a live migration to the older versions may fail: %1</source>
+        <translation>une migration à chaud vers les versions plus anciennes peut échouer&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Saved copy of guest %1</source>
+        <translation>Copie sauvegardée de la VM %1</translation>
+    </message>
+    <message>
+        <source>Disk cannot boot: %1</source>
+        <translation>Disque non amorçable&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 differs between the nodes</source>
+        <translation>%1 diffère entre les nœuds</translation>
+    </message>
+    <message>
+        <source>The cluster packages differ between the nodes</source>
+        <translation>Les paquets du cluster diffèrent entre les nœuds</translation>
+    </message>
+    <message>
+        <source>To read the files, run “zfs mount %2” on %1. Discard the copy when you no longer need it</source>
+        <translation>Pour lire les fichiers, lancez «&#xa0;zfs mount %2&#xa0;» sur %1. Supprimez la copie quand elle ne vous sert plus</translation>
+    </message>
+    <message>
+        <source>To read the disk, mount a partition of /dev/zvol/%2 read-only on %1. Discard the copy when you no longer need it</source>
+        <translation>Pour lire le disque, montez une partition de /dev/zvol/%2 en lecture seule sur %1. Supprimez la copie quand elle ne vous sert plus</translation>
+    </message>
+    <message>
+        <source>%1 keeps its disks from before a failover, read-only (%2): %3</source>
+        <translation>%1 conserve en lecture seule ses disques d’avant une bascule (%2)&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>Pause these replication jobs: %1</source>
+        <translation>Suspendre ces tâches de réplication&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replication stays paused</source>
+        <translation>La réplication reste suspendue</translation>
+    </message>
+    <message>
+        <source>Resume these replication jobs: %1</source>
+        <translation>Reprendre ces tâches de réplication&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 has not reported its replication jobs</source>
+        <translation>%1 n’a pas indiqué ses tâches de réplication</translation>
+    </message>
+    <message>
+        <source>If these guests wrote on %1 after their last replication, a read-only copy of their disks is saved there: %2</source>
+        <translation>Si ces VM ont écrit sur %1 après leur dernière réplication, une copie de leurs disques y est sauvegardée en lecture seule&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Pause replication to %1</source>
+        <translation>Suspendre la réplication vers %1</translation>
+    </message>
+    <message>
+        <source>No running job would erase newer writes on %1</source>
+        <translation>Aucune tâche active n’effacerait d’écritures récentes sur %1</translation>
+    </message>
+    <message>
+        <source>The guests cannot fail over until Restore redundancy has saved their writes on %1 and resumed the jobs</source>
+        <translation>Les VM ne peuvent pas basculer tant que «&#xa0;Rétablir la redondance&#xa0;» n’a pas sauvegardé leurs écritures sur %1 et repris les tâches</translation>
+    </message>
+    <message>
+        <source>Discard the saved copy of guest %1</source>
+        <translation>Supprimer la copie sauvegardée de la VM %1</translation>
+    </message>
+    <message>
+        <source>No saved copy of guest %1 is listed</source>
+        <translation>Aucune copie sauvegardée de la VM %1 n’est répertoriée</translation>
+    </message>
+    <message>
+        <source>Both nodes have a saved copy of guest %1. Name the node</source>
+        <translation>Les deux nœuds ont une copie sauvegardée de la VM %1. Indiquez le nœud</translation>
+    </message>
+    <message>
+        <source>The writes that only these datasets on %1 hold will be lost for good: %2</source>
+        <translation>Les écritures que seuls ces datasets de %1 contiennent seront définitivement perdues&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The job is paused, and will run on its schedule again</source>
+        <translation>La tâche est suspendue, et reprendra selon sa planification</translation>
+    </message>
+    <message>
+        <source>%1 was replicated to %2 before its newer writes could be saved, so they are lost</source>
+        <translation>La réplication de %1 vers %2 a eu lieu avant la sauvegarde de ses écritures récentes, qui sont perdues</translation>
+    </message>
+    <message>
+        <source>Not enough space in %1 on %2 to save the newer writes: %3 needed, %4 free. Free some space, or give up the writes of a guest with “Replicate now”</source>
+        <translation>Espace insuffisant dans %1 sur %2 pour sauvegarder les écritures récentes&#xa0;: %3 requis, %4 libres. Libérez de l’espace, ou abandonnez les écritures d’une VM avec «&#xa0;Répliquer maintenant&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Saving %1</source>
+        <translation>Sauvegarde de %1</translation>
+    </message>
+    <message>
+        <source>%1 wrote %2 on %3 after its last replication. A read-only copy of its disks is saved there</source>
+        <translation>%1 a écrit %2 sur %3 après sa dernière réplication. Une copie de ses disques y est sauvegardée en lecture seule</translation>
+    </message>
+    <message>
+        <source>Save the newer writes on %1</source>
+        <translation>Sauvegarder les écritures récentes sur %1</translation>
+    </message>
+    <message>
+        <source>Destroy the saved copy on %1</source>
+        <translation>Détruire la copie sauvegardée sur %1</translation>
+    </message>
+    <message>
+        <source>The saved copy still exists.</source>
+        <translation>La copie sauvegardée existe toujours.</translation>
+    </message>
+    <message>
+        <source>ZFS could not repair some data of %1. Run “zpool status -v %1” on %2</source>
+        <translation>ZFS n’a pas pu réparer certaines données de %1. Lancez «&#xa0;zpool status -v %1&#xa0;» sur %2</translation>
+    </message>
+    <message>
+        <source>The new disk has not replaced the old one. Run “zpool status %1” on %2</source>
+        <translation>Le nouveau disque n’a pas remplacé l’ancien. Lancez «&#xa0;zpool status %1&#xa0;» sur %2</translation>
+    </message>
+    <message>
+        <source>The resilver has not finished yet.</source>
+        <translation>La reconstruction n’est pas encore terminée.</translation>
+    </message>
+    <message>
+        <source>Copy the partition table of %1 to the new disk</source>
+        <translation>Copier la table de partitions de %1 sur le nouveau disque</translation>
+    </message>
+    <message>
+        <source>Install the boot loader on the new disk</source>
+        <translation>Installer le chargeur de démarrage sur le nouveau disque</translation>
+    </message>
+    <message>
+        <source>Replace %1 in %2</source>
+        <translation>Remplacer %1 dans %2</translation>
+    </message>
+    <message>
+        <source>Wait for the resilver of %1</source>
+        <translation>Attendre la reconstruction de %1</translation>
+    </message>
+    <message>
+        <source>%1 is too small: it has %2 bytes, and %3 are needed</source>
+        <translation>%1 est trop petit&#xa0;: il a %2 octets, et il en faut %3</translation>
+    </message>
+    <message>
+        <source>%1 has %2-byte sectors, but %3 has %4-byte sectors</source>
+        <translation>%1 a des secteurs de %2 octets, mais %3 a des secteurs de %4 octets</translation>
+    </message>
+    <message>
+        <source>%1 has no suitable disk. Install a blank one of at least %2</source>
+        <translation>%1 n’a aucun disque qui convienne. Installez un disque vierge d’au moins %2</translation>
+    </message>
+    <message>
+        <source>Several disks would do. To choose another, run “binomectl node CLUSTER replace-disk %1 %2 SERIAL”</source>
+        <translation>Plusieurs disques conviennent. Pour en choisir un autre, lancez «&#xa0;binomectl node CLUSTER replace-disk %1 %2 SERIAL&#xa0;»</translation>
+    </message>
+    <message>
+        <source>No disk of a mirror or RAID-Z group in %1 on %2 has failed</source>
+        <translation>Aucun disque d’un miroir ou d’un groupe RAID-Z de %1 sur %2 n’est en panne</translation>
+    </message>
+    <message>
+        <source>A disk of %1 is already being replaced. Run “zpool status %1” on %2</source>
+        <translation>Un disque de %1 est déjà en cours de remplacement. Lancez «&#xa0;zpool status %1&#xa0;» sur %2</translation>
+    </message>
+    <message>
+        <source>No working disk of %1 on %2 can serve as the model for the new one</source>
+        <translation>Aucun disque sain de %1 sur %2 ne peut servir de modèle au nouveau</translation>
+    </message>
+    <message>
+        <source>%2 boots from %1, but no working disk has a boot partition that proxmox-boot-tool manages. See “proxmox-boot-tool status”</source>
+        <translation>%2 démarre sur %1, mais aucun disque sain n’a de partition de démarrage gérée par proxmox-boot-tool. Voir «&#xa0;proxmox-boot-tool status&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Replace a ZFS disk of %1</source>
+        <translation>Remplacer un disque ZFS de %1</translation>
+    </message>
+    <message>
+        <source>A resilver is running on %1. Wait until it has finished</source>
+        <translation>Une reconstruction est en cours sur %1. Attendez qu’elle se termine</translation>
+    </message>
+    <message>
+        <source>No ZFS disk of %1 needs a replacement</source>
+        <translation>Aucun disque ZFS de %1 n’est à remplacer</translation>
+    </message>
+    <message>
+        <source>The command was not sent: it takes %1, and a machine accepts at most %2</source>
+        <translation>La commande n’a pas été envoyée&#xa0;: elle occupe %1, et une machine accepte au plus %2</translation>
+    </message>
+    <message>
+        <source>Print the steps as Markdown, and change nothing.</source>
+        <translation>Affiche les étapes en Markdown, sans rien modifier.</translation>
+    </message>
+    <message>
+        <source>The old node has a saved copy of these guests: %1</source>
+        <translation>L’ancien nœud a une copie sauvegardée de ces VM&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Replication has erased any newer writes of these guests: %1</source>
+        <translation>La réplication a effacé les éventuelles écritures récentes de ces VM&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 is a working disk of %2. Do not remove or erase it</source>
+        <translation>%1 est un disque sain de %2. Ne le retirez pas et ne l’effacez pas</translation>
     </message>
 </context>
 <context>
@@ -29104,6 +29402,14 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>Commands</source>
         <translation>Commandes</translation>
     </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>Enregistrer la procédure</translation>
+    </message>
+    <message>
+        <source>Save as a runbook…</source>
+        <translation>Enregistrer la procédure…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::PolicyModel</name>
@@ -29435,6 +29741,18 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Restore redundancy…</source>
         <translation>Rétablir la redondance…</translation>
+    </message>
+    <message>
+        <source>Pause replication…</source>
+        <translation>Suspendre la réplication…</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Supprimer…</translation>
+    </message>
+    <message>
+        <source>Replace disk…</source>
+        <translation>Remplacer le disque…</translation>
     </message>
 </context>
 <context>
@@ -31848,6 +32166,18 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>recover replace rebuild reinstall</source>
         <translation>récupérer remplacer reconstruire réinstaller</translation>
+    </message>
+    <message>
+        <source>Pause replication</source>
+        <translation>Suspendre la réplication</translation>
+    </message>
+    <message>
+        <source>Replace a ZFS disk</source>
+        <translation>Remplacer un disque ZFS</translation>
+    </message>
+    <message>
+        <source>Discard the copy</source>
+        <translation>Supprimer la copie</translation>
     </message>
 </context>
 <context>

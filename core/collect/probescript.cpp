@@ -45,9 +45,9 @@ QByteArray probeScriptArguments(const Probe &probe, qsizetype position)
 {
     const qint64 seconds = std::max<qint64>(1, (probe.timeout.count() + 999) / 1000);
     return ' ' + QByteArray::number(seconds) + ' ' + QByteArray::number(probe.outputCap) + ' '
-        + plainId(probe.id) + ' ' + quoted(probe.file) + " \"${BINOME_PROBES:+probe="
-        + plainId(probe.id) + ";$V}${" + QByteArray::number(position) + "}\" "
-        + QByteArray::number(qint64(probe.traces.cacheLifetime.count())) + ' '
+        + plainId(probe.id) + ' ' + quoted(probe.file)
+        + " \"${BINOME_PROBES:+probe=" + plainId(probe.id) + ";$V}${" + QByteArray::number(position)
+        + "}\" " + QByteArray::number(qint64(probe.traces.cacheLifetime.count())) + ' '
         + quoted(probe.traces.files.join(u'\n')) + ' ' + quoted(probe.traces.uncacheablePattern)
         + ' ' + quoted(probe.traces.whole) + ' '
         + QByteArray::number(probe.traces.completeLogFactor);

@@ -144,8 +144,8 @@ IncidentRecord withMissingFields(IncidentRecord record, const IncidentRecord &ot
     QMap<QString, QString> names = other.guestNames;
     names.insert(record.guestNames);
     record.guestNames = names;
-    noteReplicaRestarts(record);
     addTimelineEntries(record.timeline, other.timeline);
+    noteReplicaRestarts(record);
     addAnnotations(record, other);
     return record;
 }

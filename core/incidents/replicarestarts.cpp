@@ -3,6 +3,7 @@
 #include "core/incidents/replicarestarts.h"
 
 #include "core/incidents/incidentguests.h"
+#include "core/incidents/newerwritesfate.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/replicationstatus.h"
@@ -67,7 +68,8 @@ void noteReplicaRestarts(IncidentRecord &record)
         return;
     record.dataLoss = DataLoss::Some;
     // A drill gives up these writes, and replicates over them itself.
-    record.dataLossDetail = record.drill.isEmpty() ? withNewerWritesHint(restarts) : restarts;
+    record.dataLossDetail
+        = record.drill.isEmpty() ? withFateOfNewerWrites(restarts, record) : restarts;
 }
 
 const IncidentRecord *lastReplicaFailover(const QList<IncidentRecord> &records)

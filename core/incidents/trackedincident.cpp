@@ -9,6 +9,7 @@
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentrecovery.h"
 #include "core/incidents/incidentsummary.h"
+#include "core/incidents/newerwritesfate.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/savedcopies.h"
@@ -28,6 +29,7 @@ using namespace Qt::StringLiterals;
 // In seconds.
 constexpr qint64 causeSettlesWithin = 30; // the BMC is polled less often than the nodes
 constexpr qint64 fenceTakesEffectWithin = 60;
+constexpr qint64 volumesAreListedWithin = 70; // seconds; one period of the probe
 constexpr qint64 handoverEndsWithin = 300; // time to move the guests of a node that left cleanly
 
 Message titleOf(const IncidentCondition &condition, const ClusterView &view)
@@ -307,7 +309,9 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
         return;
     }
     m_state = State::WaitingForGuests;
-    if (m_aftermathSeenAt == moment.now)
+    if (m_aftermathSeenAt == moment.now
+        || (std::max(m_aftermathSeenAt, m_observedAt).secsTo(moment.now) < volumesAreListedWithin
+            && awaitsFateOfNewerWrites(m_record, *moment.view.snapshot)))
         return;
     if (!isClusterResuming(m_record, m_down, moment.view)
         || moment.now >= guestStartDeadline(m_record, m_recoveredAt, kindOf(*moment.view.snapshot)))
@@ -327,6 +331,11 @@ void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment
     m_record.nextStep = {};
     m_predictions.clear();
     determineDataLoss(moment);
+    for (const TimelineEntry &entry :
+         fateOfNewerWritesEntries(m_record, *moment.view.snapshot, moment.now)) {
+        append(entry);
+        noteReplicaRestarts(m_record);
+    }
 }
 
 void TrackedIncident::determineDataLoss(const TrackedMoment &moment)

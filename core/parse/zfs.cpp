@@ -6,6 +6,8 @@
 
 #include <QMap>
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace Core
@@ -126,6 +128,22 @@ void takeVolumeRole(QMap<int, VolumeRole> &roles, Cursor cursor)
     roles.insert(guest, role);
 }
 
+// Skips a dataset that someone else has put in the folder.
+void takeSavedCopy(QList<ZfsSavedCopy> &copies, Cursor cursor)
+{
+    static const QRegularExpression name(
+        QStringLiteral(R"(\A(.+)/binome-saved/(\d{1,11})-([a-z]+-(\d{1,9})-[^/]+)\z)"));
+    const Bytes size = poolBytes(cursor);
+    cursor.skipBlanks();
+    if (const QRegularExpressionMatch found = name.match(datasetNameAt(cursor)); found.hasMatch())
+        copies << ZfsSavedCopy{
+            .dataset = found.captured(),
+            .volume = found.captured(1) + u'/' + found.captured(3),
+            .guest = found.captured(4).toInt(),
+            .replicatedAt = QDateTime::fromSecsSinceEpoch(found.captured(2).toLongLong(), Qt::UTC),
+            .size = size};
+}
+
 QDateTime listingTimeAt(Cursor cursor)
 {
     if (!cursor.skip("volumes\t"))
@@ -182,6 +200,8 @@ Expected<ZfsVolumes> parseZfsVolumes(QByteArrayView text)
                 listing.storages << datasetNameAt(cursor);
             else if (cursor.skip("unavailable\t"))
                 listing.unavailableStorages << datasetNameAt(cursor);
+            else if (cursor.skip("saved\t"))
+                takeSavedCopy(listing.savedCopies, cursor);
             else if (cursor.skip("volume\t"))
                 volume = &listing.volumes[datasetNameAt(cursor)];
             else if (volume && cursor.skip("snapshot\t"))

@@ -16,6 +16,7 @@ Expected<ZfsReplicas> parseZfsReplicas(QByteArrayView text);
 // The volume listing of resources/node/zfs-replicas.pl, whose fields are separated by tabs:
 //   volumes TIME                  the first line
 //   storage DATASET               or "unavailable DATASET"
+//   saved BYTES DATASET           a copy made by resources/node/zfs-saved-writes.sh
 //   volume DATASET
 //   snapshot NAME GUID WRITTEN    of the volume above, the newest first; WRITTEN may be "-"
 //   guest ID ROLE

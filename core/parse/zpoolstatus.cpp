@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/zpoolstatus.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/parse/cursor.h"
 
 #include <QRegularExpression>
@@ -66,6 +67,8 @@ private:
             takeScan(zpoolText(isHeading ? pair->value : line).simplified());
         else if (m_section == "config" && !isHeading)
             takeDevice(lines.cursor());
+        else if (m_section == "unbootable" && isHeading)
+            takeUnbootableDisk(zpoolText(pair->value));
         else if (m_section == "errors" && isHeading) // the list is withheld only if non-empty
             m_pools.last().hasDataErrors = !pair->value.startsWith("No known data errors");
         else if (m_section == "errors")
@@ -115,6 +118,14 @@ private:
             disks.removeLast();
         m_lastDepth = depth;
         disks << disk;
+    }
+
+    // "POOL DISK", which the probe adds after the last pool.
+    void takeUnbootableDisk(const QString &text)
+    {
+        if (ZfsPoolReport *pool
+            = firstWith(m_pools, &ZfsPoolReport::name, text.section(u' ', 0, -2)))
+            pool->unbootableDisks << text.section(u' ', -1);
     }
 
     void takeDamagedFile(const QString &path)

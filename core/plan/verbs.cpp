@@ -32,7 +32,13 @@ constexpr VerbEntry verbEntries[] = {
     {RestoreNode, "restoreNode", "node restore NODE", On::Node, Then::MemberAndManager,
      Starts::HaGuestsOnNode, Safe::Completed,
      VerbTraits{.job = JobKind::Restore,
-                .passing = "node.held failover. replication.resync replication.interrupted"}},
+                .passing = "node.held failover. replication.resync replication.interrupted "
+                           "replica. data.newerWrites"}},
+    {PauseReplication, "pauseReplication", "node pause-replication NODE", On::Node,
+     Then::NewerWrites, Starts::Nothing, Safe::Completed,
+     VerbTraits{.lasting = "replica.disabled"}},
+    {ReplaceDisk, "replaceDisk", "node replace-disk NODE", On::Node, Then::Pools, Starts::Nothing,
+     Safe::Completed, VerbTraits{.passing = "pool."}},
     {RebootNode, "rebootNode", "node reboot NODE", On::Node, Then::Member, Starts::HaGuestsOnNode,
      Safe::BootedMember, VerbTraits{.restartsDaemons = true}},
     {ShutDownNode, "shutDownNode", "node shutdown NODE", On::Node, Then::MemberAndPower,
@@ -176,6 +182,8 @@ constexpr VerbEntry verbEntries[] = {
      Starts::Nothing, Safe::Completed, VerbTraits{.passing = "repair.copy"}},
     {DropCopy, "dropCopy", "split-brain --drop NAME", On::Nowhere, Then::SavedCopies,
      Starts::Nothing, Safe::Completed, VerbTraits{.passing = "repair.copy"}},
+    {DiscardWrites, "discardWrites", "guest discard-writes GUEST TARGET", On::Nowhere, Then::Guest,
+     Starts::Nothing, Safe::Completed},
     {AcknowledgeLoss, "acknowledgeLoss", "split-brain RESOURCE --acknowledge", On::Nowhere,
      Then::SavedCopies, Starts::Nothing, Safe::Completed},
 };
@@ -243,6 +251,8 @@ QJsonObject requestToJson(const Verb &verb)
         more << guest;
     if (!more.isEmpty())
         json.insert(u"moreGuests"_s, more);
+    if (!verb.disk.isEmpty())
+        json.insert(u"disk"_s, verb.disk);
     return json;
 }
 
@@ -257,6 +267,7 @@ std::optional<Verb> requestFromJson(const QJsonObject &json)
         verb.target = NodeName(json[u"target"_s].toString());
         verb.vmid = json[u"vmid"_s].toInt();
         verb.resource = ResourceName(json[u"resource"_s].toString());
+        verb.disk = json[u"disk"_s].toString();
         const QJsonArray more = json[u"moreGuests"_s].toArray();
         for (const auto &guest : more)
             verb.moreGuests << guest.toInt();

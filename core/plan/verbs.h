@@ -75,6 +75,9 @@ enum class VerbKind : quint8 {
     ReleaseGuest, // removes the guest from HA; it keeps running
     ProtectGuest, // replicates it, then puts it under HA
     UnprotectGuest, // reverses ProtectGuest
+    PauseReplication, // of the guests whose newer writes are on `node`
+    DiscardWrites, // destroys the copies that `node` has saved of the guest's volumes
+    ReplaceDisk, // of the ZFS pool `resource`, or else of the first pool that needs it
     DisarmHa, // disables fencing and recovery on the whole cluster
     ArmHa,
     ClearBans, // Pacemaker: removes the constraints that commands left on a guest
@@ -109,6 +112,7 @@ struct Verb {
     Rate rate; // only for SetRate
     QList<int> moreGuests = {}; // besides `vmid`; see takesSeveralGuests()
     bool onBattery = false; // only for StopBoth: no guest waits for another to stop
+    QString disk = {}; // only for ReplaceDisk: the serial number of the new disk; may be empty
     QList<int> guests() const { return QList{vmid} + moreGuests; }
     friend bool operator==(const Verb &, const Verb &) = default;
 };
@@ -139,6 +143,8 @@ enum class Afterwards : quint8 {
     Guest,
     GuestAndFrozen,
     Replica,
+    NewerWrites,
+    Pools,
     Versions,
     Fencing,
     Votes,

@@ -143,6 +143,12 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::ColdStart;
     case Core::Remedy::RestoreNode:
         return Core::VerbKind::RestoreNode;
+    case Core::Remedy::PauseReplication:
+        return Core::VerbKind::PauseReplication;
+    case Core::Remedy::DiscardWrites:
+        return Core::VerbKind::DiscardWrites;
+    case Core::Remedy::ReplaceDisk:
+        return Core::VerbKind::ReplaceDisk;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
     case Core::Remedy::ResumeJob:
@@ -154,7 +160,8 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
 
 Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot)
 {
-    if (problem.guest > 0)
+    // The newer writes of a guest are kept by an action on its old node.
+    if (problem.guest > 0 && problem.kind != Core::ProblemKind::NewerWrites)
         return guestSubject(problem.guest);
     if (!problem.node.isEmpty())
         return machineSubject(problem.node);
@@ -172,6 +179,8 @@ ActionOffer remedyOffer(Core::VerbKind kind, const Core::Problem &problem, const
     if (const std::optional<ActionOffer> inMenu = offerOf(kind, subject, view))
         return *inMenu;
     Core::Verb verb{.kind = kind, .vmid = problem.guest, .resource = problem.resource};
+    if (kind == VerbKind::DiscardWrites)
+        verb.target = problem.node;
     if (problem.guest == 0)
         verb.node = problem.node.isEmpty() ? Core::nodesOf(*view.snapshot).value(0) : problem.node;
     return offerOf(verb, view);

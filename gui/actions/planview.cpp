@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/planview.h"
 
+#include "core/action/run/planrunbook.h"
 #include "gui/actions/actionfindings.h"
 #include "gui/actions/actionsteps.h"
 #include "gui/actions/endstateview.h"
 #include "gui/actions/failoverchange.h"
 #include "gui/actions/impactview.h"
 #include "gui/actions/plantablesview.h"
+#include "gui/base/openbox.h"
 #include "gui/base/widgets.h"
 
 #include <QPointer>
@@ -23,15 +25,21 @@ PlanView::PlanView(const Theme &theme, QWidget *parent)
       m_tables(new PlanTablesView(theme)), m_detailsFold(makeFoldButton("detailsFold")),
       m_details(new ActionFindings(theme)), m_endStateFold(makeFoldButton("endStateFold")),
       m_endState(new EndStateView(theme)), m_stepsFold(makeFoldButton("stepsFold")),
-      m_steps(new ActionSteps(theme))
+      m_steps(new ActionSteps(theme)), m_saveRunbook(linkButton())
 {
+    m_saveRunbook->setObjectName(QStringLiteral("saveRunbook"));
+    connect(m_saveRunbook, &QToolButton::clicked, this, [this] {
+        offerToSave(this, tr("Save the runbook"), QStringLiteral("restore-redundancy.md"),
+                    QStringLiteral("Markdown (*.md)"), m_runbook.toUtf8());
+    });
     auto *content = new QWidget;
     content->setObjectName(QStringLiteral("panelText"));
-    content->setLayout(
-        vbox({m_impact, m_failover, m_problems, m_tables,
-              vbox({m_detailsFold, m_details, m_endStateFold, m_endState, m_stepsFold, m_steps}, 4),
-              space},
-             10));
+    content->setLayout(vbox({m_impact, m_failover, m_problems, m_tables,
+                             vbox({m_detailsFold, m_details, m_endStateFold, m_endState,
+                                   m_stepsFold, m_steps, m_saveRunbook},
+                                  4),
+                             space},
+                            10));
     setWidget(content);
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
@@ -59,6 +67,9 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
     m_steps->hide(); // rows that are added to a visible widget appear only later
     m_steps->show(plan, before);
     m_stepSeen = -1;
+    const bool hasRunbook
+        = facts && plan.verb && plan.verb->kind == Core::VerbKind::RestoreNode && !plan.blocked();
+    m_runbook = hasRunbook ? Core::planRunbook(plan, facts->snapshot()->clusterName) : QString();
     // A plan without a verb has no impact to show, so its steps are listed first. The tables then
     // describe the work that follows them.
     m_listsSteps = !plan.verb && !plan.blocked();
@@ -115,6 +126,8 @@ void PlanView::updateParts()
     m_endStateFold->setVisible(hasEndState);
     m_endState->setVisible(hasEndState && m_endStateFold->isChecked());
     m_stepsFold->setVisible(steps > 0);
+    m_saveRunbook->setText(tr("Save as a runbook…"));
+    m_saveRunbook->setVisible(m_asking && !m_runbook.isEmpty());
     m_steps->setVisible(!m_asking || m_listsSteps || m_stepsFold->isChecked());
     m_steps->setCommandsVisible(m_stepsFold->isChecked());
 }

@@ -52,6 +52,8 @@ private:
     EndStateView *m_endState;
     QToolButton *m_stepsFold;
     ActionSteps *m_steps;
+    QToolButton *m_saveRunbook;
+    QString m_runbook; // empty unless the plan is a job that offers one
     bool m_asking = true;
     bool m_hasEndState = false;
     bool m_hasFailover = false;

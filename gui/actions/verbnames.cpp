@@ -27,6 +27,8 @@ public:
     static constexpr NamedVerb all[] = {
         {Fence, QT_TR_NOOP("Fence")},
         {RestoreNode, QT_TR_NOOP("Restore redundancy")},
+        {PauseReplication, QT_TR_NOOP("Pause replication")},
+        {ReplaceDisk, QT_TR_NOOP("Replace a ZFS disk")},
         {PowerOn, QT_TR_NOOP("Power on")},
         {PowerOff, QT_TR_NOOP("Power off")},
         {PowerCycle, QT_TR_NOOP("Power cycle")},
@@ -167,6 +169,7 @@ QString VerbNames::buttonLabel(Core::VerbKind kind, const Core::ClusterSnapshot 
         {ActivateConfig, QT_TR_NOOP("Activate")},
         {RestoreCopy, QT_TR_NOOP("Restore")},
         {DropCopy, QT_TR_NOOP("Drop the copy")},
+        {DiscardWrites, QT_TR_NOOP("Discard the copy")},
         {AcknowledgeLoss, QT_TR_NOOP("Acknowledge")},
         {AckFence, QT_TR_NOOP("Confirm it is off")},
         {DrillPowerLoss, QT_TR_NOOP("Run the drill")},

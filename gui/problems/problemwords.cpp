@@ -122,6 +122,12 @@ QString remedyText(const Core::Problem &problem)
         return ProblemWords::tr("Power on %1…").arg(problem.node.text());
     case Core::Remedy::RestoreNode:
         return ProblemWords::tr("Restore redundancy…");
+    case Core::Remedy::PauseReplication:
+        return ProblemWords::tr("Pause replication…");
+    case Core::Remedy::DiscardWrites:
+        return ProblemWords::tr("Discard…");
+    case Core::Remedy::ReplaceDisk:
+        return ProblemWords::tr("Replace disk…");
     case Core::Remedy::PowerOff:
         return ProblemWords::tr("Power off %1…").arg(problem.node.text());
     case Core::Remedy::RestartDaemons:

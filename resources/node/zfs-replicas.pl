@@ -74,6 +74,14 @@ sub print_snapshots {
  }
 }
 
+# A copy that is still being received has no snapshot; see zfs-saved-writes.sh.
+sub print_saved_copies {
+ my ($folder) = @_;
+ for (zfs_list('-t', 'snapshot', '-o', 'name,referenced', '-d', 2, $folder)) {
+  print_row('saved', $2, $1) if /^(.*)\@binome-saved\t(\d+)$/;
+ }
+}
+
 sub print_storage {
  my ($storage) = @_;
  my ($pool) = split m{/}, $storage;
@@ -81,6 +89,7 @@ sub print_storage {
  my $datasets = $pools{$pool}
   //= { map { split /\t/ } zfs_list('-t', 'filesystem,volume', '-o', 'name,written', '-r', $pool) };
  print_row('storage', $storage);
+ print_saved_copies("$storage/binome-saved") if exists $datasets->{"$storage/binome-saved"};
  my @volumes = sort grep { m{^\Q$storage\E/(?:vm|subvol|base|basevol)-\d+-[^/]+$} } keys %$datasets;
  return if !@volumes;
  my %snapshots = recent_snapshots($storage);

@@ -7,7 +7,9 @@
 # zpool can block forever on a suspended pool. A pool can have millions of damaged files, so only
 # the first 20 are printed, and one for each further guest.
 #
-# Inputs: k
+# Requires zfs-members.sh.
+#
+# Inputs: k root
 for f in "$k"/*/state; do
  { read -r health <"$f"; } 2>/dev/null || continue
  [ "$health" != SUSPENDED ] || exit 0
@@ -22,4 +24,13 @@ inErrors && NF {
  seen[inErrors owner] = 1
 }
 /^errors: / { inErrors = NR }
-{ print }'
+{ print }' || exit
+
+# Without this list, the node boots in a way that cannot be checked here. Added vdevs such as a log
+# are not needed to boot.
+[ -s "$root/etc/kernel/proxmox-boot-uuids" ] && pool=$(root_pool) && [ -n "$pool" ] || exit 0
+bootable=$(for partition in $(boot_partitions); do disk_of "$partition"; done)
+for member in $(zpool status -LP "$pool" | sed -E '/^\t(logs|special|dedup)/,$d' | working_members); do
+ disk=$(disk_of "${member##*/}")
+ printf '%s\n' "$bootable" | grep -qxF "$disk" || echo "unbootable: $pool $disk"
+done

@@ -6,5 +6,5 @@ endif()
 binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 2400 LONG tst_lives tst_safeguards tst_verbfaults
     SOURCES articlecluster.cpp articleprobes.cpp articleroutines.cpp articlescripts.cpp articleverbs.cpp
         faultycluster.cpp faultyconsole.cpp labboard.cpp labprobes.cpp life.cpp lifejudge.cpp
-        officecluster.cpp officeprobes.cpp officeroutines.cpp officescripts.cpp officeverbs.cpp
+        officecluster.cpp officeprobes.cpp officeroutines.cpp officescripts.cpp officeverbs.cpp officezfs.cpp
         virtualwatcher.cpp ../histories/writebook.cpp)

@@ -127,6 +127,9 @@ std::optional<std::string> OfficeCluster::apply(const std::vector<std::string> &
             .runPlan(plan({VerbKind::UpdateNodes, nodeName(2)}));
     else if (event.front() == "activate-conf")
         FaultyConsole(*this).runPlan(plan({VerbKind::ActivateConfig}));
+    else if (event.front() == "restore")
+        FaultyConsole(*this).runPlan(
+            plan({VerbKind::RestoreNode, NodeName(QString::fromStdString(event.back()))}));
     else if (event.front() == "move-back")
         moveConfiguration(m_office, std::stoi(event.back()));
     else

@@ -74,6 +74,10 @@ std::string volumesOutput(Office::Host host)
     if (host.local().pool.suspended)
         return text + "unavailable\trpool/data\nlisted\t0\t0\n";
     text += "storage\trpool/data\n";
+    for (const auto &[name, copy] :
+         host.local().pool.saved.value_or(decltype(Office::Pool::volumes)()))
+        text += Lab::stringPrintf("saved\t%lld\trpool/data/binome-saved/%s\n",
+                                  Office::usedBytes(copy), name.c_str());
     for (const auto &[name, volume] : host.local().pool.volumes) {
         text += "volume\trpool/data/" + name + "\n";
         for (auto one = volume.snapshots.rbegin(); one != volume.snapshots.rend(); ++one)

@@ -26,7 +26,7 @@ QList<Routine> officeNodeRoutines(const Office::State &state, int node)
     QList<Routine> routines{routineOf(on, {Maintenance, EndMaintenance}, containers),
                             routineOf(on, {Maintenance, RebootNode, EndMaintenance}, away),
                             routineOf(on, {RebootNode}, away),
-                            routineOf(on, {ShutDownNode, PowerOn}, away),
+                            routineOf(on, {ShutDownNode, node == 1 ? PowerOn : RestoreNode}, away),
                             routineOf(on, {Fence}, away),
                             routineOf(on, {StopBoth, ColdStart}, {u""_s}),
                             routineOf(on, {DisarmHa, ArmHa}),
@@ -85,8 +85,9 @@ QMap<VerbKind, const char *> OfficeCluster::verbsWithoutRoutine() const
     QMap<VerbKind, const char *> reasons{{ActivateConfig, "needs an edited corosync.conf"},
                                          {RestartDaemons, "needs an edited corosync.conf"},
                                          {Identify, "changes nothing that can be observed"}};
-    for (const VerbKind kind : {PowerOff, PowerCycle, PowerReset, LowerVotes, RestoreVotes,
-                                TakeOverGuest, RecoverService, AbandonUpdate})
+    for (const VerbKind kind :
+         {PowerOff, PowerCycle, PowerReset, LowerVotes, RestoreVotes, TakeOverGuest, RecoverService,
+          AbandonUpdate, PauseReplication, DiscardWrites, ReplaceDisk})
         reasons.insert(kind, "needs a particular fault, which tst_verbfaults prepares");
     for (const VerbEntry &entry : allVerbs()) {
         if (entry.place == VerbPlace::DrbdSide)

@@ -76,10 +76,14 @@ Lab::Answer OfficeScripts::start(const Command &command)
 {
     const Command typed
         = Script{command}.has(u"guest-$guest-$key") ? Testing::typed(command) : command;
+    if (Script{typed}.has(u"setsid \"$@\" <&5")) // detached.sh
+        return start({.program = typed.arguments.value(3), .arguments = typed.arguments.mid(4)});
     if (typed.program.isEmpty())
         return {.exit = 75}; // a detached task is not found again
     if (typed.program == u"true" || typed.program == u"kill")
         return {};
+    if (const Outcome outcome = m_zfs.start(typed))
+        return *outcome;
     if (typed.program != u"sh")
         return type((QStringList{typed.program} + typed.arguments).join(u' ').toStdString());
     for (const auto family : {&OfficeScripts::runUpdateScript, &OfficeScripts::runDrillScript,
@@ -133,6 +137,9 @@ OfficeScripts::Outcome OfficeScripts::runQuery(const Script &script)
     if (script.has(u"grep -xF \"local: $1\""))
         return testResult(m_host.shared().jobs.contains(std::stoi(script.at(1)))
                           != script.has(u"! grep"));
+    if (script.has(u"inJob &&"))
+        return testResult(m_host.shared().jobs.at(std::stoi(script.at(1))).disabled
+                          == (script.at(2) == "disable"));
     if (!script.has(u"zfsSnapshots"))
         return std::nullopt;
     const std::string snapshots = type("zfs list -t snapshot -o name").out;

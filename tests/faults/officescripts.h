@@ -6,6 +6,7 @@
 #include "officetools/tools.h"
 #include "render/files.h"
 #include "tests/faults/labboard.h"
+#include "tests/faults/officezfs.h"
 
 namespace Faults
 {
@@ -43,6 +44,7 @@ private:
     int m_bootOfRebootRequest = 0;
     int m_bootOfUpgrade = 0;
     Lab::Answer m_upgrade;
+    OfficeZfs m_zfs{m_host};
 };
 
 // The lines that contain `part`, each after `prefix`.

@@ -32,6 +32,12 @@ bool officeGuestVerbHolds(const Verb &verb, const Office::State &before, const O
         return now.isReplicated(id)
             && now.node(node).jobs.at(id).lastSync
             > before.node(before.shared.guests.at(id).node).jobs.at(id).lastSync;
+    case DiscardWrites:
+        return std::ranges::none_of(now.nodes, [id](const Office::NodeState &one) {
+            return one.pool.saved && std::ranges::any_of(*one.pool.saved, [id](const auto &copy) {
+                       return copy.first.find("-" + std::to_string(id) + "-") != std::string::npos;
+                   });
+        });
     case ManageGuest:
     case ReleaseGuest:
         return isManaged == (verb.kind == ManageGuest);
@@ -69,6 +75,15 @@ std::optional<bool> officeSoftwareVerbHolds(const Verb &verb, const Office::Stat
     case PowerOn:
     case LowerVotes:
         return memory.corosync.quorate;
+    case RestoreNode:
+        return memory.corosync.quorate
+            && std::ranges::all_of(now.shared.jobs, [&now](const auto &job) {
+                   return !job.second.disabled && now.isReplicated(job.first);
+               });
+    case PauseReplication:
+        return now.shared.jobs.at(103).disabled && !now.shared.jobs.at(100).disabled;
+    case ReplaceDisk:
+        return now.node(node).pool.mirror == Office::Mirror::Resilvered;
     case RestoreVotes:
     case DrillQuorumLoss:
         return memory.corosync.expectedVotes == 3 && memory.units.contains("corosync-qdevice")
@@ -180,6 +195,11 @@ QList<VerbCase> OfficeCluster::verbCases() const
         {guest(ReleaseGuest, 103)},
         {guest(ProtectGuest, 104)},
         {guest(UnprotectGuest, 104),
-         u"on node1 pvesr create-local-job 104-0 node2 --comment binome-protect; on node1 ha-manager add vm:104; wait 200"_s}};
+         u"on node1 pvesr create-local-job 104-0 node2 --comment binome-protect; on node1 ha-manager add vm:104; wait 200"_s},
+        {node(RestoreNode), u"wait 100; power-off node2; wait 300"_s},
+        {node(PauseReplication), u"wait 100; power-off node2; wait 300"_s},
+        {guest(DiscardWrites, 103),
+         u"wait 100; power-off node2; wait 300; restore node2; wait 70"_s},
+        {node(ReplaceDisk), u"disk-fail node2 rpool; wait 70"_s}};
 }
 } // namespace Faults

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/diskhealth.h"
 #include "core/parse/hostreport.h"
+#include "core/parse/nodeconfiguration.h"
 #include "core/parse/nodestorage.h"
 #include "core/parse/sbd.h"
 #include "core/setup/alerttargets.h"
 #include "core/setup/stages.h"
 #include "core/stack/corosync/corosyncrestart.h"
+#include "core/stack/pve/zfsdisksurvey.h"
 #include "tests/setupsample.h"
 #include "tests/testmain.h"
 
@@ -54,6 +56,27 @@ private slots:
                                                   StageDirection::Apply, {state, snapshot});
                 QVERIFY(plan.blocked() || (!plan.steps.empty() && plan.steps.back().verify));
             }
+        }
+        QVERIFY(accepted > 0 && accepted < 200);
+    }
+
+    void survivesDamagedConfigurationsAndDiskSurveys()
+    {
+        QRandomGenerator random(20'270'103);
+        const QByteArray pool
+            = "vdev 0 p ONLINE 0 p\nvdev 1 1 DEGRADED 0 mirror-0\n"
+              "vdev 2 2 ONLINE 0 /dev/a3\nvdev 2 3 UNAVAIL 0 3\n"
+              "member /dev/a3 /dev/a 3 2 99 512\ncandidate /dev/c\ndisk-probed yes\n";
+        int accepted = 0;
+        for (int round = 0; round < 200; ++round) {
+            const QByteArray items = "package a\n\t1\nguest /etc/a.xml\n\t<a/>\nbridge b\n";
+            const auto read = parseNodeConfiguration(mutated(items.repeated(20) + "end\n", random));
+            accepted += int(read.has_value());
+            QVERIFY(!read || parseNodeConfiguration(nodeConfigurationText(*read)).has_value());
+            const auto survey
+                = parseZfsDiskSurvey(mutated(pool.repeated(3), random) + "\nsurveyed yes\n", {});
+            QVERIFY(survey
+                    && (survey->failedGuid.isEmpty() || survey->failedGuid.toULongLong() > 0));
         }
         QVERIFY(accepted > 0 && accepted < 200);
     }

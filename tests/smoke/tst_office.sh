@@ -60,8 +60,16 @@ scene_failure()
     runs 103 node1
     act ha take-over 105 --confirm 105
     runs 105 node1
-    act power node2 on
+
+    behaviour "the node returns with its last writes saved, until they are discarded"
+    act node restore node2
+    expect printed 'wrote .* on node2 after its last replication'
     runs 204 node2
+    expect passes ctl split-brain
+    expect printed 'binome-saved/[0-9]+-vm-103-disk-0'
+    act guest discard-writes 103 --confirm 103
+    expect passes ctl split-brain
+    expect fails printed 'vm-103-disk-0'
 }
 
 scene_drills()

@@ -79,7 +79,8 @@ void checkWhatCameBack(RestoreDraft &draft)
                                 "restore %1”",
                                 {draft.node().text()});
     if (!newSystem.isEmpty())
-        return draft.block("restore.newSystem", newSystem);
+        return draft.block(canRebuildNodes(draft.snapshot) ? "restore.newSystem" : "restore.byHand",
+                           newSystem);
     if (const Message lost = lostDiskObstacle(draft.stack, draft.node(), draft.snapshot);
         !lost.isEmpty())
         draft.block("restore.lostDisk", lost);
@@ -172,12 +173,16 @@ void addRestorationSteps(RestoreDraft &draft)
     draft.expect(draft.isMember() ? NodeChange::ServesAgain : NodeChange::Joins);
     draft.plan.changes.dataUnpredicted = true;
     const bool isHeld = addHold(draft);
+    if (draft.stack.replicas)
+        draft.stack.replicas->addPause(draft);
     if (!draft.isNodeReachable())
         addBoot(draft);
     if (!hasRejoined)
         draft.add(restoreMembershipStep(draft.stack, draft.node()));
     if (!replicationOf(draft.snapshot).isEmpty())
         draft.add(awaitCopyStep(draft.stack, draft.node()));
+    if (draft.stack.replicas)
+        draft.stack.replicas->addCopy(draft);
     if (isHeld && draft.stack.holding) {
         draft.add(checkFitnessStep(*draft.stack.holding, draft.node()));
         draft.add(admissionStep(*draft.stack.holding, draft.node()));
@@ -205,7 +210,8 @@ ActionPlan planRestoration(const RestoreStack &stack, const Verb &verb,
     const QList<GuestView> guests = guestsToMoveBack(draft);
     if (draft.plan.blocked())
         return draft.finishPlan();
-    const bool isComplete = draft.hasRejoined() && areReplicasInSync(snapshot);
+    const bool isComplete = draft.hasRejoined() && areReplicasInSync(snapshot)
+        && (!stack.replicas || stack.replicas->isComplete(verb.node, snapshot));
     if (isComplete && hold != NodeHold::None && stack.holding) {
         const Expected<void> fit = stack.holding->checkFit(verb.node, snapshot);
         return withMovesBack(planAdmissionAlone(draft, fit ? Message() : fit.error().what), stack,

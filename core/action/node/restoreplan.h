@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/action/steps/steps.h"
+#include "core/action/steps/plandraft.h"
 #include "core/model/facts/nodehold.h"
 
 // The job "Restore redundancy", for a node that returns with its system. Each step reads its
@@ -17,7 +17,15 @@ struct NodeHolding {
     // Whether the node can be fenced, and its copy of the data is ready for guests.
     Expected<void> (*checkFit)(const NodeName &node, const ClusterSnapshot &snapshot);
     ActionPlan (*planAdmission)(const Verb &verb, const ClusterSnapshot &snapshot);
+    QString fitnessPreview;
     QString admissionPreview;
+};
+
+// For a stack that copies the data with replication jobs. The draft's verb names the node.
+struct ReplicaRestoration {
+    bool (*isComplete)(const NodeName &node, const ClusterSnapshot &snapshot);
+    void (*addPause)(PlanDraft &draft); // before the node returns
+    void (*addCopy)(PlanDraft &draft); // once it has rejoined
 };
 
 struct RestoreStack {
@@ -29,6 +37,7 @@ struct RestoreStack {
     // Whether the HA manager has failed to start the node's replicated storage. May be null.
     bool (*hasStorageFailure)(const NodeName &node, const ClusterSnapshot &snapshot) = nullptr;
     std::optional<NodeHolding> holding = {};
+    std::optional<ReplicaRestoration> replicas = {};
 };
 
 // `stack` must outlive the plan.

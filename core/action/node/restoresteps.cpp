@@ -7,8 +7,10 @@
 #include "core/action/run/nestedplan.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/limitedshell.h"
+#include "core/action/steps/testedstep.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/newsystem.h"
+#include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
 
 namespace Core
@@ -81,12 +83,6 @@ Expected<void> followCopy(Shell &shell, const RestoreStack &stack, const NodeNam
     }
 }
 
-// A step that has verified its result when `run` returns.
-Step selfVerifyingStep(StepInfo info, const std::function<Expected<void>(Shell &)> &run)
-{
-    return requireReply({std::move(info), run, [](Shell &) { return Expected<void>(); }});
-}
-
 Expected<void> moveBackIfLive(Shell &shell, const RestoreStack &stack, const GuestView &guest,
                               const NodeName &node)
 {
@@ -109,9 +105,19 @@ Expected<void> moveBackIfLive(Shell &shell, const RestoreStack &stack, const Gue
 }
 } // namespace
 
+bool canRebuildNodes(const ClusterSnapshot &snapshot)
+{
+    return usesResourceTerms(snapshot);
+}
+
 Message newSystemObstacle(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const Machine &machine = machineOf(snapshot, node);
+    if (!canRebuildNodes(snapshot)
+        && (hasUntrustedHostKey(machine) || hasNewSystem(machine, snapshot)))
+        return Message::tr("%1 has a new system or a new host key. Follow “Replace a node” in the "
+                           "manual, then run this job again",
+                           {node.text()});
     if (hasUntrustedHostKey(machine))
         return Message::tr("The host key of %1 is not trusted. If the node was reinstalled, give "
                            "its new fingerprint to “Node replacement” on the Setup page, or to "
@@ -217,7 +223,7 @@ Step checkFitnessStep(const NodeHolding &holding, const NodeName &node)
     };
     return watchStep(
         {.title = Message::tr("Check the fencing and the storage of %1", {node.text()}),
-         .preview = u"stonith_admin --list "_s + node.text(),
+         .preview = holding.fitnessPreview,
          .timeout = 5min,
          .mayStopWatching = true},
         check);

@@ -7,6 +7,7 @@
 
 namespace Core
 {
+bool canRebuildNodes(const ClusterSnapshot &snapshot); // with the stage replace-node
 // Why the job cannot continue with this system on the node. Empty if it can.
 Message newSystemObstacle(const NodeName &node, const ClusterSnapshot &snapshot);
 Message lostDiskObstacle(const RestoreStack &stack, const NodeName &node,

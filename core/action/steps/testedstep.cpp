@@ -52,6 +52,11 @@ QString previewOn(const NodeName &machine, const Command &command)
     return machine.text() + u"# "_s + previewOf(command);
 }
 
+Step selfVerifyingStep(StepInfo info, const std::function<Expected<void>(Shell &)> &run)
+{
+    return requireReply({std::move(info), run, [](Shell &) { return Expected<void>(); }});
+}
+
 Step stepWithStateTests(StepInfo info, const QList<MachineCommand> &commands,
                         const QList<StateTest> &tests)
 {

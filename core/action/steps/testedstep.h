@@ -22,6 +22,9 @@ Command visibleScript(const char *script, const QStringList &arguments = {});
 Command commandLine(const QStringList &argv);
 QString previewOn(const NodeName &machine, const Command &command); // "n1# command"
 
+// A step that has verified its result when `run` returns.
+Step selfVerifyingStep(StepInfo info, const std::function<Expected<void>(Shell &)> &run);
+
 struct MachineCommand {
     NodeName on;
     Command command;

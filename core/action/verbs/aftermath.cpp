@@ -151,6 +151,15 @@ Message describeGuestReplica(const Verb &verb, const ClusterSnapshot &snapshot)
     return Message::tr("no node reports a replication job for guest %1", {guest});
 }
 
+Message describePausedJobs(const Verb &, const ClusterSnapshot &snapshot)
+{
+    QList<GuestReplication> jobs = replicationJobsOf(snapshot);
+    jobs.removeIf([](const GuestReplication &job) { return !job.disabled; });
+    return jobs.isEmpty()
+        ? Message()
+        : Message::tr("paused replication jobs: %1", {listOf(jobs, &GuestReplication::id)});
+}
+
 Message describeFrozenState(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const std::optional<GuestView> guest = guestWithId(verb.vmid, snapshot);
@@ -297,6 +306,10 @@ QList<ResultDescriber> resultDescribersFor(VerbKind kind)
         return {guest};
     case Afterwards::Replica:
         return {describeGuestReplica};
+    case Afterwards::NewerWrites:
+        return {describePausedJobs};
+    case Afterwards::Pools: // they are read once a minute, so the snapshot predates the last step
+        return {};
     case Afterwards::GuestAndFrozen:
         return {guest, describeFrozenState};
     case Afterwards::Versions:

@@ -85,7 +85,8 @@ private:
     bool changesReplication() const
     {
         return m_changes.dataUnpredicted || affectsSubject(Afterwards::Copies)
-            || affectsSubject(Afterwards::SavedCopies) || affectsSubject(Afterwards::Replica);
+            || affectsSubject(Afterwards::SavedCopies) || affectsSubject(Afterwards::Replica)
+            || affectsSubject(Afterwards::NewerWrites);
     }
     bool changesHaRules() const { return entryOf(m_verb.kind).traits.changesHaRules; }
     NodeName nodeWithChange(NodeChange change) const { return m_changes.nodes.key(change); }

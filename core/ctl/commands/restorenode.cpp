@@ -3,13 +3,16 @@
 #include "core/ctl/commands/restorenode.h"
 
 #include "core/action/node/restoreplan.h"
+#include "core/action/run/planrunbook.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commands/addcluster.h"
+#include "core/ctl/commands/nodeconfiguration.h"
 #include "core/ctl/commands/setup.h"
 #include "core/ctl/commands/verbs.h"
 #include "core/ctl/console.h"
 #include "core/ctl/delegation.h"
 #include "core/ctl/onecluster.h"
+#include "core/ctl/pollonce.h"
 #include "core/model/facts/newsystem.h"
 #include "core/setup/replace/newhostkey.h"
 #include "core/stack/stacks.h"
@@ -26,6 +29,20 @@ namespace
 constexpr Option moveBackOption{
     "--move-back", "VMID",
     QT_TRANSLATE_NOOP("Core", "Afterwards, migrate this guest to NODE if it can move live.")};
+
+constexpr Option runbookOption{
+    "--runbook", "", QT_TRANSLATE_NOOP("Core", "Print the steps as Markdown, and change nothing.")};
+
+int printRestoreRunbook(const QString &cluster, const Verb &verb)
+{
+    return pollWithBmcs(cluster, "node", [&](Session &session) {
+        const ActionPlan plan = planVerb(verb, *session.store().current());
+        if (plan.blocked())
+            return ended(NotWell, plan.findings.first().text);
+        printToStdout(planRunbook(plan, cluster));
+        return int(Done);
+    });
+}
 
 struct RestoreProgress {
     QString stage; // the stage of the setup that the job needs next; may be empty
@@ -72,6 +89,8 @@ int restoreNode(const CommandLine &line, const ClusterProfile &profile, const Ve
         if (stage.isEmpty())
             return code;
     }
+    if (stage == u"replace-node" && !options.json)
+        mentionRecordedConfiguration(line.argument("CLUSTER"), profile.name, verb.node);
     int code = applyRestoreStage(line, stage);
     if (code != Done || stopsAfterOnePlan)
         return code;
@@ -91,6 +110,8 @@ int runRestoreNode(const CommandLine &line)
             return wrongUsage(Message::tr("“%1” is not a guest ID or a resource name", {word}),
                               "node");
     }
+    if (line.has(runbookOption))
+        return printRestoreRunbook(line.argument("CLUSTER"), verb);
     const QStringList hostKeys = line.values(hostKeyOption);
     if (const std::optional<int> wrong = checkFingerprints(hostKeys, "node"))
         return *wrong;
@@ -109,7 +130,7 @@ int runRestoreNode(const CommandLine &line)
 
 QList<Option> restoreNodeOptions()
 {
-    return {hostKeyOption, newDiskOption, moveBackOption};
+    return {hostKeyOption, newDiskOption, moveBackOption, runbookOption};
 }
 
 Form restoreNodeForm()
@@ -118,7 +139,7 @@ Form restoreNodeForm()
             .help = QT_TRANSLATE_NOOP(
                 "Core",
                 "Restore redundancy after NODE was lost: power it on or rebuild it, copy the data, "
-                "and return it to service (Pacemaker and Proxmox VE 3)."),
+                "and return it to service."),
             .only = withActionOptions(restoreNodeOptions()),
             .run = runRestoreNode,
             .verb = VerbKind::RestoreNode};

@@ -6,6 +6,7 @@
 #include "core/ctl/commands/drilllist.h"
 #include "core/ctl/commands/guestlist.h"
 #include "core/ctl/commands/hastatus.h"
+#include "core/ctl/commands/nodeconfiguration.h"
 #include "core/ctl/commands/powerstatus.h"
 #include "core/ctl/commands/restorenode.h"
 #include "core/ctl/commands/statelists.h"
@@ -45,6 +46,24 @@ QList<Form> nodeForms()
          listNodes,
          {"nodes CLUSTER"}},
         restoreNodeForm(),
+        verbForm(PauseReplication, "CLUSTER pause-replication NODE",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "After a failover, pause the ZFS replication that would erase "
+                                   "the last writes on NODE (Proxmox VE 4 to 9).")),
+        verbForm(
+            ReplaceDisk, "CLUSTER replace-disk NODE [POOL] [SERIAL]",
+            QT_TRANSLATE_NOOP("Core",
+                              "Replace a failed ZFS disk with a blank one (Proxmox VE 4 to 9). "
+                              "For DRBD, see binomectl setup --help.")),
+        {"CLUSTER compare",
+         QT_TRANSLATE_NOOP("Core",
+                           "Show the differences between the nodes that affect a failover."),
+         QList<Option>{}, compareNodes},
+        {"CLUSTER configuration NODE [DATE]",
+         QT_TRANSLATE_NOOP("Core",
+                           "Print the configuration of NODE as last recorded on this computer, or "
+                           "as of DATE (YYYY-MM-DD)."),
+         QList<Option>{}, printRecordedConfiguration},
         verbForm(Maintenance, "CLUSTER maintenance NODE",
                  QT_TRANSLATE_NOOP("Core", "Move the guests off NODE and take it out of service."),
                  {"node CLUSTER standby NODE"}),
@@ -144,6 +163,10 @@ QList<Form> guestForms()
         verbForm(Replicate, "CLUSTER replicate VMID",
                  QT_TRANSLATE_NOOP("Core",
                                    "Run the replication job of a guest now (Proxmox VE 4 to 9).")),
+        verbForm(DiscardWrites, "CLUSTER discard-writes VMID [NODE]",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Destroy the copy that was saved of a guest's disks after a "
+                                   "failover (Proxmox VE 4 to 9).")),
         verbForm(ProtectGuest, "CLUSTER protect VMID...",
                  QT_TRANSLATE_NOOP(
                      "Core",

@@ -91,7 +91,9 @@ tl::expected<Verb, Message> verbOf(const CommandLine &line)
     const std::optional<Form> &form = line.form();
     if (!form || !form->verb)
         return tl::unexpected(Message::tr("unknown action %1", {line.operands().value(1)}));
-    Verb verb{.kind = *form->verb, .resource = ResourceName(line.argument("RESOURCE"))};
+    Verb verb{.kind = *form->verb,
+              .resource = ResourceName(line.argument("RESOURCE") + line.argument("POOL")),
+              .disk = line.argument("SERIAL")};
     QList<int> guests;
     for (const QString &word : line.arguments("VMID")) {
         const int guest = parseGuestOperand(word);

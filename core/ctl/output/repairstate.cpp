@@ -6,6 +6,7 @@
 #include "core/base/command.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/savedcopies.h"
+#include "core/model/health/savedwrites.h"
 
 namespace Ctl
 {
@@ -59,6 +60,28 @@ QString noticeText(const QString &cluster, const RepairNotice &notice)
     else if (notice.needsAcknowledgement())
         text += commandLine(cluster, {notice.resource.text(), u"--acknowledge"_s});
     return text;
+}
+
+QString savedWritesText(const QString &cluster, const SavedWrites &saved)
+{
+    const QString guest = QString::number(saved.guest);
+    QString text = rendered(Message::tr("Guest %1: copy saved on %2 after a failover",
+                                        {guest, saved.node.text()}))
+        + u'\n';
+    for (const ZfsSavedCopy &copy : saved.copies)
+        text += indented(Message::tr("%1 (%2)", {copy.dataset, copy.size}));
+    const Command discard{u"binomectl"_s,
+                          {u"guest"_s, cluster, u"discard-writes"_s, guest, saved.node.text()}};
+    return text + indented(savedWritesReadingAdvice(saved)) + u"  $ "_s
+        + QString::fromUtf8(shellLine(discard)) + u'\n';
+}
+
+void writeSavedWrites(JsonWriter &json, const SavedWrites &saved)
+{
+    json.object({{"vmid", saved.guest},
+                 {"node", saved.node},
+                 {"datasets", saved.datasets()},
+                 {"bytes", saved.size()}});
 }
 
 void writeUnfinishedRepair(JsonWriter &json, const RepairRecord &record)
@@ -117,6 +140,8 @@ QString repairStateText(const QString &cluster, const ClusterSnapshot &snapshot)
     }
     for (const SavedVersion &version : assessedVersions(snapshot))
         text += versionText(cluster, version, snapshot);
+    for (const SavedWrites &saved : savedWritesOf(snapshot))
+        text += savedWritesText(cluster, saved);
     return text;
 }
 
@@ -128,8 +153,10 @@ void writeRepairState(JsonWriter &json, const ClusterSnapshot &snapshot)
     warnings.removeIf([](const RepairNotice &notice) {
         return notice.kind == NoticeKind::Unfinished || notice.kind == NoticeKind::SavedCopy;
     });
+    const QList<SavedWrites> savedWrites = savedWritesOf(snapshot);
     json.members({{"unfinished", Ctl::listOf(unfinished, writeUnfinishedRepair)},
                   {"copies", Ctl::listOf(versions, writeVersion)},
-                  {"warnings", Ctl::listOf(warnings, writeWarning)}});
+                  {"warnings", Ctl::listOf(warnings, writeWarning)},
+                  {"savedWrites", Ctl::listOf(savedWrites, writeSavedWrites)}});
 }
 } // namespace Ctl

@@ -59,6 +59,8 @@ struct ZfsPoolReport {
     std::optional<int> scanPercent = {}; // the progress of a running scan
     bool hasDataErrors = false; // permanent errors, which no redundancy could repair
     QList<int> damagedGuests = {}; // ascending
+    QStringList unbootableDisks
+        = {}; // members of the root pool without a registered boot partition
     friend bool operator==(const ZfsPoolReport &, const ZfsPoolReport &) = default;
 };
 using ZfsPoolReports = QList<ZfsPoolReport>;
@@ -92,6 +94,16 @@ template <>
 inline constexpr auto enumWords<VolumeRole> = std::array{"replica", "owner", "migrated", "unsynced",
                                                          "moving"};
 
+// A read-only copy of a guest's volume, with the writes that a failover had left behind.
+struct ZfsSavedCopy {
+    QString dataset; // "rpool/data/binome-saved/1767225600-vm-100-disk-0"
+    QString volume; // the dataset that it was copied from
+    int guest = 0;
+    QDateTime replicatedAt; // the last replication before those writes
+    Bytes size;
+    friend bool operator==(const ZfsSavedCopy &, const ZfsSavedCopy &) = default;
+};
+
 // The guest volumes on the ZFS storages of the queried node.
 struct ZfsVolumes {
     QDateTime listedAt = {}; // the start of the listing, by the node's clock
@@ -100,6 +112,7 @@ struct ZfsVolumes {
     QStringList unavailableStorages = {}; // their pool is not imported, or some pool is suspended
     QMap<QString, ReplicationSnapshots> volumes = {}; // by dataset: "rpool/data/vm-100-disk-0"
     QMap<int, VolumeRole> roles = {}; // by guest; omits Replica
+    QList<ZfsSavedCopy> savedCopies = {};
     // Only in a predicted snapshot: the plan replicates these guests, which outdates their volumes.
     QList<int> plannedGuests = {};
     friend bool operator==(const ZfsVolumes &, const ZfsVolumes &) = default;

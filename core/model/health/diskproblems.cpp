@@ -5,6 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/problemtypes.h"
 
 #include <algorithm>
 
@@ -88,7 +89,49 @@ Problems poolProblems(QList<PoolStatus> pools)
             problem.node = status.node;
             problem.nextStep = nextStepForPool(fault.state, {status.pool.name, status.node.text()});
             problem.isPassing = fault.state == PoolState::Resilvering;
+            if (fault.state == PoolState::Degraded && status.report
+                && needsDiskReplacement(*status.report)) {
+                problem.remedy = Remedy::ReplaceDisk;
+                problem.nextStep = Message::tr(
+                    "Install a blank disk, then run “binomectl node CLUSTER replace-disk %1”",
+                    {status.node.text()});
+            }
             problems << problem;
+        }
+    }
+    return problems;
+}
+
+bool needsDiskReplacement(const ZfsPoolReport &report)
+{
+    return report.scan != ZfsScan::Resilvering
+        && std::ranges::any_of(report.disks, [](const ZfsDisk &disk) {
+               return !disk.isCacheOrSpare && (!disk.works() || disk.hasErrors());
+           });
+}
+
+Problems unbootableDiskProblems(const ClusterSnapshot &snapshot)
+{
+    Problems problems;
+    for (const NodeFact<ZfsPoolReports> &node : reportsOfFact(snapshot, &Machine::zfsReports)) {
+        const QString name = node.machine.name.text();
+        for (const ZfsPoolReport &pool : node.reported) {
+            for (const QString &disk : pool.unbootableDisks) {
+                Problem problem = makeProblem(
+                    u"disk.unbootable"_s, disk + u'@' + name,
+                    Message::tr("it belongs to %1, but has no registered boot partition, so %2 "
+                                "cannot start from it if another disk fails",
+                                {pool.name, name}),
+                    node.evidence);
+                problem.title.args = {MessageList{Message::tr("%1 on %2", {disk, name})}};
+                problem.nextStep = Message::tr("On %1, run proxmox-boot-tool format and init on "
+                                               "the EFI partition of %2. If it "
+                                               "has none, take it offline with “zpool offline”, "
+                                               "and replace it with a blank disk",
+                                               {name, disk});
+                problem.node = node.machine.name;
+                problems << problem;
+            }
         }
     }
     return problems;

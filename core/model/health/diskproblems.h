@@ -9,5 +9,8 @@
 namespace Core
 {
 Problems poolProblems(QList<PoolStatus> pools); // the worst pool first
+// Whether a member has failed or has errors, and no resilver is running.
+bool needsDiskReplacement(const ZfsPoolReport &report);
+Problems unbootableDiskProblems(const ClusterSnapshot &snapshot);
 Problems failingDiskProblems(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -6,15 +6,18 @@
 #include "core/model/health/checkproblems.h"
 #include "core/model/health/clusterproblems.h"
 #include "core/model/health/dataproblems.h"
+#include "core/model/health/diskproblems.h"
 #include "core/model/health/failoverproblems.h"
 #include "core/model/health/fitproblems.h"
 #include "core/model/health/guestproblems.h"
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/lostguests.h"
+#include "core/model/health/nodedifferences.h"
 #include "core/model/health/nodeproblems.h"
 #include "core/model/health/problemfixes.h"
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/resourcedependencies.h"
+#include "core/model/health/savedwrites.h"
 #include "core/model/health/storageproblems.h"
 #include "core/model/health/unconfirmedproblems.h"
 #include "core/model/health/verdicts.h"
@@ -90,7 +93,8 @@ HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
         + blockedStorageProblems(m_guests, m_replication, snapshot) + data.problems
         + repairProblems(notices, snapshot) + clusterProblems(snapshot)
         + maintenanceProblems(snapshot) + designRiskProblems(m_risks) + checkProblems(snapshot)
-        + nodeStorageProblems(snapshot);
+        + nodeStorageProblems(snapshot) + savedWritesProblems(snapshot)
+        + unbootableDiskProblems(snapshot) + nodeDifferenceProblems(snapshot);
 }
 
 // Unchecked settings have their own problems, and must not hide another missing fact.

@@ -25,7 +25,7 @@ Message hintForLostNode(const Machine &node, const ClusterSnapshot &snapshot)
 
 Remedy remedyForLostNode(const Machine &node, const Machine &peer, const ClusterSnapshot &snapshot)
 {
-    if (kindOf(snapshot).canRestoreNodes() && reportsQuorum(peer))
+    if (kindOf(snapshot).canRestoreNodes() && reportsQuorum(peer) && nodesOf(snapshot).size() == 2)
         return Remedy::RestoreNode;
     return isConfirmedOff(node, snapshot) ? Remedy::PowerOn : Remedy::None;
 }

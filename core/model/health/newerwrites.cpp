@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/savedwrites.h"
 
 #include <algorithm>
 
@@ -41,9 +42,10 @@ std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &n
     // The scheduler reverses the job up to a minute after the failover.
     const NodeName oldNode = job->target == owner.name ? peerOf(snapshot, owner.name) : job->target;
     const std::optional<Bytes> written = writtenOnOldNode(*job, snapshot);
+    const Machine &old = machineOf(snapshot, oldNode);
     // The scheduler may discard the job's state during a migration.
-    if (oldNode.isEmpty() || written == Bytes()
-        || hasMigratedSince(machineOf(snapshot, oldNode), job->guest, replica.takenAt))
+    if (oldNode.isEmpty() || written == Bytes() || areWritesSaved(job->guest, old)
+        || hasMigratedSince(old, job->guest, replica.takenAt))
         return std::nullopt;
     return FailedOverGuest{
         .job = *job,
@@ -54,12 +56,10 @@ std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &n
         .written = written};
 }
 
-QString pvesrCommandsFor(const QString &action, const QList<FailedOverGuest> &all)
+bool areAllPaused(const QList<FailedOverGuest> &all)
 {
-    QStringList commands;
-    for (const FailedOverGuest &writes : all)
-        commands << QString::fromUtf8(shellLine({u"pvesr"_s, {action, writes.job.id}}));
-    return commands.join(u"; ");
+    return std::ranges::all_of(all,
+                               [](const FailedOverGuest &writes) { return writes.job.disabled; });
 }
 
 Problem newerWritesProblem(const FailedOverGuest &writes, const Message &advice)
@@ -116,16 +116,18 @@ bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot)
 Message newerWritesAdvice(const QList<FailedOverGuest> &all)
 {
     const QString oldNode = all.first().oldNode.text();
-    const QString owner = all.first().owner.text();
-    QList<FailedOverGuest> scheduled = all;
-    scheduled.removeIf([](const FailedOverGuest &writes) { return writes.job.disabled; });
-    if (scheduled.isEmpty())
-        return Message::tr("Replication is paused. Copy the data that you need from the volumes on "
-                           "%1, then run on %2: %3",
-                           {oldNode, owner, pvesrCommandsFor(u"enable"_s, all)});
-    return Message::tr("To keep the newer writes, pause replication until you have copied the "
-                       "volumes on %1. Run on %2: %3",
-                       {oldNode, owner, pvesrCommandsFor(u"disable"_s, scheduled)});
+    if (areAllPaused(all))
+        return Message::tr("Replication is paused. To save the writes and resume it, run "
+                           "“binomectl node CLUSTER restore %1”",
+                           {oldNode});
+    QStringList commands;
+    for (const FailedOverGuest &writes : all) {
+        if (!writes.job.disabled)
+            commands << QString::fromUtf8(shellLine({u"pvesr"_s, {u"disable"_s, writes.job.id}}));
+    }
+    return Message::tr("To keep the newer writes, pause replication now. Run “binomectl node "
+                       "CLUSTER pause-replication %1”, or on %2: %3",
+                       {oldNode, all.first().owner.text(), commands.join(u"; ")});
 }
 
 void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot)
@@ -141,10 +143,14 @@ void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot)
             if (problem.kind == ProblemKind::Replica && problem.guest == writes.job.guest)
                 problem.nextStep = advice;
         }
+        Problem atRisk = newerWritesProblem(writes, advice);
+        const bool isBack = isMachineReachable(machineOf(snapshot, writes.oldNode));
+        atRisk.remedy
+            = isBack || areAllPaused(ofNode) ? Remedy::RestoreNode : Remedy::PauseReplication;
         // The verdict shows the first of its worst problems.
         problems.insert(
             std::ranges::find(std::as_const(problems), ProblemKind::Replica, &Problem::kind),
-            newerWritesProblem(writes, advice));
+            atRisk);
     }
 }
 } // namespace Core

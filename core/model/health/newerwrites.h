@@ -19,11 +19,11 @@ struct FailedOverGuest {
 };
 
 // The guests that have failed over and have not been replicated since, unless the volumes of the
-// old node prove to have no newer writes.
+// old node prove to have no newer writes, or have been saved.
 QList<FailedOverGuest> newerWritesOf(const ClusterSnapshot &snapshot);
 bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot); // whether it is one of them
 
-// How to keep the writes, with the commands that pause or resume the jobs. `all` must not be empty.
+// How to keep the writes, with the commands that do so. `all` must not be empty.
 Message newerWritesAdvice(const QList<FailedOverGuest> &all);
 
 // Adds a problem for each such guest, and replaces the advice to replicate it again.

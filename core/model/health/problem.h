@@ -113,7 +113,10 @@ enum class Remedy : quint8 {
     RestoreVotes,
     JoinCluster,
     StartCluster,
-    RestoreNode
+    RestoreNode,
+    PauseReplication,
+    DiscardWrites,
+    ReplaceDisk
 };
 
 template <>
@@ -138,7 +141,10 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "restore-votes",
                                                      "join-cluster",
                                                      "start-cluster",
-                                                     "restore-node"};
+                                                     "restore-node",
+                                                     "pause-replication",
+                                                     "discard-writes",
+                                                     "replace-disk"};
 
 // A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
 // guest's unchecked setting and for the count of design risks, through the snapshot.

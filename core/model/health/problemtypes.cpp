@@ -16,6 +16,7 @@ constexpr VerdictState adviceOnly = VerdictState::Ok;
 constexpr auto pollsAgreeWithin = 5s; // the facts of one change arrive at different moments
 constexpr auto resourceRestartsWithin = 30s;
 constexpr auto storageMountsWithin = 3min;
+constexpr std::chrono::seconds bothNodesAreReadWithin = std::chrono::minutes(15);
 constexpr auto leaseIsRestoredWithin = 30s; // on a node that has rebooted
 constexpr auto firstReplicationStartsWithin = 5min;
 constexpr auto clusterNoticesWithin = 10min; // the problem normally changes its kind much earlier
@@ -101,7 +102,7 @@ constexpr ProblemType allProblemTypes[] = {
     {.code = "replica.unknown", .kind = Kind::Replica},
     {.code = "replica.behind", .kind = Kind::Replica},
     {.code = "replica.diverged", .kind = Kind::Replica},
-    {.code = "replica.disabled", .kind = Kind::Replica},
+    {.code = "replica.disabled", .kind = Kind::Replica, .remedy = Remedy::Replicate},
     {.code = "replica.failing", .kind = Kind::Replica, .remedy = Remedy::Replicate},
     {.code = "replica.overdue", .kind = Kind::Replica, .remedy = Remedy::Replicate},
     {.code = "replica.missing", .kind = Kind::Replica, .remedy = Remedy::Replicate},
@@ -124,6 +125,18 @@ constexpr ProblemType allProblemTypes[] = {
      .remedy = Remedy::RestoreNode,
      .title = QT_TRANSLATE_NOOP("Core", "%1 is held"),
      .verdict = VerdictKind::Failover},
+    {.code = "data.savedWrites",
+     .remedy = Remedy::DiscardWrites,
+     .title = QT_TRANSLATE_NOOP("Core", "Saved copy of guest %1"),
+     .severity = adviceOnly},
+    {.code = "disk.unbootable", .title = QT_TRANSLATE_NOOP("Core", "Disk cannot boot: %1")},
+    {.code = "nodes.differ",
+     .delay = bothNodesAreReadWithin,
+     .title = QT_TRANSLATE_NOOP("Core", "%1 differs between the nodes"),
+     .verdict = VerdictKind::Failover},
+    {.code = "nodes.packages",
+     .title = QT_TRANSLATE_NOOP("Core", "The cluster packages differ between the nodes"),
+     .severity = adviceOnly},
     {.code = "replication.singleCopy",
      .kind = Kind::OutOfSync,
      .title = QT_TRANSLATE_NOOP("Core", "%1 has only one copy"),

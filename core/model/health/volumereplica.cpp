@@ -16,9 +16,7 @@ namespace
 {
 // A run's duration leaves out its wait for locks, and all times are whole seconds.
 constexpr std::chrono::seconds listingMargin = 10s;
-// ZFS counts metadata as written. A rollback rewrites the volume's root block, and reading the
-// files of a mounted replica updates their access times.
-constexpr Bytes rootBlockWrites{8 * 1024};
+// Reading the files of a mounted replica updates their access times.
 constexpr Bytes accessTimeWrites{256 * 1024};
 
 // `time` is by the clock of `source`. The workstation's clock must agree on the order, because the

@@ -8,6 +8,9 @@
 // different moments, so a listing proves a fault only if no replication has ended since.
 namespace Core
 {
+// ZFS counts metadata as written, and a rollback rewrites the volume's root block.
+constexpr Bytes rootBlockWrites{8 * 1024};
+
 // From best to worst.
 enum class VolumeState : quint8 { Current, Unknown, Behind, Diverged, Missing };
 template <>

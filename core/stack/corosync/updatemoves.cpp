@@ -122,7 +122,8 @@ Expected<void> rerunLateReplications(Shell &shell, const UpdateStack &stack,
         jobs.removeIf([&](const GuestReplication &job) {
             const PveReplicationRun *run
                 = firstWith(source.reported, &PveReplicationRun::guest, job.guest);
-            return !run || run->failures == 0 || run->running || run->target != record.node;
+            return job.disabled || !run || run->failures == 0 || run->running
+                || run->target != record.node;
         });
         // The scheduler wakes once a minute, so all jobs are requested before one is awaited. The
         // wait that follows checks the result.

@@ -201,6 +201,7 @@ ActionPlan planPacemakerRestoration(const Verb &verb, const ClusterSnapshot &sna
                       .holdStep = pacemakerHoldStep,
                       .checkFit = checkFitForGuests,
                       .planAdmission = planEndOfHold,
+                      .fitnessPreview = u"stonith_admin --list NODE"_s,
                       .admissionPreview = previewOf(releaseHoldCommand(NodeHold::Returning))}};
     return planRestoration(stack, verb, snapshot);
 }

@@ -19,6 +19,26 @@ constexpr auto hasSnapshotsScript = R"sh(snapshots=$(zfsSnapshots) || exit
 job=$1; shift
 for volume; do echo "$snapshots" | grep -F "/$volume@__replicate_${job}_" || exit; done)sh";
 
+// Tests whether "pvesr $2" has taken effect on the job $1.
+constexpr auto hasJobSwitchScript = R"sh(test "$(awk -v job="$1" '/^[a-z]+: / { inJob = $2 == job }
+inJob && $1 == "disable" && $2 != "0" { disabled = 1 } END { print disabled ? "disable" : "enable" }' \
+"$BINOME_ROOT"/etc/pve/replication.cfg)" = "$2")sh";
+
+Step switchJobsStep(StepInfo info, const NodeName &by, const QStringList &jobs,
+                    const QString &action)
+{
+    QList<MachineCommand> commands;
+    QList<StateTest> tests;
+    for (const QString &job : jobs) {
+        commands << MachineCommand{by, commandLine({u"pvesr"_s, action, job})};
+        tests << StateTest{by, shellCommand(hasJobSwitchScript, {job, action}),
+                           Message::tr("%1 does not report the change yet", {by.text()})};
+        tests.last().command.shownAs = u"pvesr list"_s;
+    }
+    info.timeout = 2min;
+    return stepWithStateTests(std::move(info), commands, tests);
+}
+
 ReplicationRun replicationRunOf(const GuestJob &job)
 {
     return {job.guest, job.id, {job.source, job.target}};
@@ -56,6 +76,22 @@ Step runJobStep(const GuestJob &job)
              .timeout = 12h},
             [job](Shell &shell) { return replicationRunOf(job).execute(shell); },
             [job](Shell &shell) { return verifyReplica(shell, job); }};
+}
+
+Step pauseJobsStep(const NodeName &by, const QStringList &jobs)
+{
+    return switchJobsStep(
+        {.title = Message::tr("Pause these replication jobs: %1", {jobs.join(u", ")}),
+         .leftOnCancel = Message::tr("Replication stays paused")},
+        by, jobs, u"disable"_s);
+}
+
+Step resumeJobsStep(const NodeName &by, const QStringList &jobs)
+{
+    return switchJobsStep(
+        {.title = Message::tr("Resume these replication jobs: %1", {jobs.join(u", ")}),
+         .pointOfNoReturn = true},
+        by, jobs, u"enable"_s);
 }
 
 Step deleteJobStep(const GuestJob &job)

@@ -4,7 +4,7 @@
 
 #include "core/plan/plan.h"
 
-// Creates, runs and deletes the storage replication job of a guest.
+// Creates, runs, pauses and deletes the storage replication job of a guest.
 namespace Core
 {
 struct GuestJob {
@@ -19,6 +19,9 @@ Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QSt
 // Runs the job once, from whichever node has the guest by then. Verified by the snapshot of each
 // volume on the other node.
 Step runJobStep(const GuestJob &job);
+// Disables or enables the jobs, from any node with quorum.
+Step pauseJobsStep(const NodeName &by, const QStringList &jobs);
+Step resumeJobsStep(const NodeName &by, const QStringList &jobs);
 // Deletes the job and the replica.
 Step deleteJobStep(const GuestJob &job);
 } // namespace Core

@@ -5,6 +5,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
 #include "core/base/shortlist.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/pve/harules.h"
@@ -96,6 +97,17 @@ void warnOfErasedWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snap
             plan.confirmation.expected = writes.oldNode.text();
         }
     }
+}
+
+void warnOfFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
+        if (writes.oldNode == node)
+            warnOfErasingFailback(plan, writes, snapshot);
+    }
+    if (plan.changes.nodes.contains(node)
+        && firstWith(plan.findings, &Finding::id, QStringLiteral("data.failback")))
+        plan.confirmation = {ConfirmationKind::TypeName, node.text(), true};
 }
 
 void warnOfResumedReplication(ActionPlan &plan, const NodeName &node,

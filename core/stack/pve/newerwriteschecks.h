@@ -14,6 +14,9 @@ void warnOfErasedWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snap
 // For a plan that brings a node back into the cluster, where replication resumes by itself.
 void warnOfResumedReplication(ActionPlan &plan, const NodeName &node,
                               const ClusterSnapshot &snapshot);
+// For a plan that saves the writes once the node is back. Requires a typed confirmation if HA would
+// erase them first.
+void warnOfFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 // For a plan that warns of a restart from the replica, so that no alert repeats the warning.
 void expectNewerWrites(ActionPlan &plan, int guest);
 // For a plan that cuts the power of a node with running guests.

@@ -21,12 +21,14 @@
 #include "core/stack/pve/pvemembership.h"
 #include "core/stack/pve/pvemoves.h"
 #include "core/stack/pve/pvenodes.h"
+#include "core/stack/pve/pverestore.h"
 #include "core/stack/pve/pvesteps.h"
 #include "core/stack/pve/pveupdate.h"
 #include "core/stack/pve/pvewholecluster.h"
 #include "core/stack/pve/quorumnodeplans.h"
 #include "core/stack/pve/replicateplan.h"
 #include "core/stack/pve/takeoverplan.h"
+#include "core/stack/pve/zfsdiskplan.h"
 
 namespace Core
 {
@@ -160,6 +162,10 @@ PlanOfVerb pvePlannerFor(VerbKind kind)
         {withLockHandling<planPlainGuest>, {ShutdownGuest}},
         {planPlainGuest, guestVerbKinds()},
         {planReplicate, {Replicate}},
+        {forPairOnly<planPveRestoration>, {RestoreNode}},
+        {forPairOnly<planReplicationPause>, {PauseReplication}},
+        {planWritesDiscard, {DiscardWrites}},
+        {planZfsDiskReplacement, {ReplaceDisk}},
         {forPairOnly<planPveUpdate>, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
         {forPairOnly<withReturningNodeWarning<planPveWholeCluster>>, {StopBoth, ColdStart}},
         {withKnownTarget<withLockHandling<planHaGuestVerb>>, {Relocate}},

@@ -146,6 +146,7 @@ public:
     {
         return stoppedGuestsEvidence(node);
     }
+    bool canRestoreNodes() const override { return true; }
     Problems problems(const ClusterSnapshot &snapshot) const override
     {
         return unfinishedStopProblems(snapshot) + quorumNodeProblems(snapshot)

@@ -7,6 +7,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationstatus.h"
+#include "core/stack/pve/jobsteps.h"
 #include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/replicationrun.h"
 
@@ -31,10 +32,11 @@ QSet<QString> replicatedPoolsOf(int guest, const GuestStorage &files)
 
 void checkJobState(PlanDraft &draft, const GuestReplication &job, const NodeName &source)
 {
-    if (job.disabled)
-        return draft.block(
-            "replicate.disabled",
-            Message::tr("The job is disabled. Enable it first: pvesr enable %1", {job.id}));
+    if (job.disabled) {
+        draft.warn("replicate.disabled",
+                   Message::tr("The job is paused, and will run on its schedule again"));
+        draft.add(resumeJobsStep(source, {job.id}));
+    }
     const PveReplicationRuns *runs
         = freshFact(draft.snapshot, source, &Machine::pveReplicationRuns);
     if (!runs)

@@ -90,10 +90,23 @@ Expected<void> ReplicationRun::request(Shell &shell, const State &state)
     return after && after->inProgress ? Expected<void>() : sent;
 }
 
-// pvesr only marks the job as due. The result appears in the state file.
 Expected<void> ReplicationRun::execute(Shell &shell)
 {
     m_requested.reset();
+    return awaitResult(shell);
+}
+
+// awaitResult() repeats a request that could not be made.
+void ReplicationRun::requestEarly(Shell &shell)
+{
+    const std::optional<State> now = read(shell);
+    if (!now || now->inProgress || !request(shell, *now))
+        m_requested.reset();
+}
+
+// pvesr only marks the job as due. The result appears in the state file.
+Expected<void> ReplicationRun::awaitResult(Shell &shell)
+{
     std::chrono::seconds silence{0};
     std::optional<State> now;
     do {

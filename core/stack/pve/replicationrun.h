@@ -25,6 +25,9 @@ public:
     std::optional<State> read(Shell &shell) const;
     // Waits for a run in progress, requests a new one and waits for its result.
     Expected<void> execute(Shell &shell);
+    // The same in two parts, so that one round of the scheduler runs several jobs.
+    void requestEarly(Shell &shell);
+    Expected<void> awaitResult(Shell &shell);
     // Whether the job has succeeded since the request.
     bool hasSucceeded(const PveReplicationRun &copy) const;
 

@@ -76,7 +76,8 @@ QList<Probe> zfsProbes(const MachineContext &context)
     Probe status = pools;
     status.id = ProbeId(u"zfs-status"_s);
     status.source = u"zpool status -v"_s;
-    status.script = zfsScriptStart(context) + nodeScript(u"zfs-status.sh"_s).toUtf8();
+    status.script = zfsScriptStart(context) + "root=" + quoted(context.rootPrefix) + '\n'
+        + (nodeScript(u"zfs-members.sh"_s) + nodeScript(u"zfs-status.sh"_s)).toUtf8();
     status.timeout = 20s;
     status.facts = parseFacts<parseZpoolStatus>;
     status.refusal = QT_TRANSLATE_NOOP("Core", "“zpool status” failed on %1");

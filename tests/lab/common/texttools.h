@@ -9,9 +9,9 @@ namespace Lab
 {
 // The only programs of the workstation that setup can run on a simulated machine. None of them
 // sends traffic or configures anything, and each is started through guardedTool().
-inline constexpr std::array<std::string_view, 30> textTools{
-    "awk",    "base64",  "cat",       "chmod", "cut",      "grep",     "head", "kill",
-    "ls",     "mkdir",   "mktemp",    "mv",    "perl",     "readlink", "rm",   "sed",
-    "setsid", "sh",      "sha256sum", "sleep", "sort",     "sync",     "tail", "tee",
-    "test",   "timeout", "tr",        "true",  "truncate", "wc"};
+inline constexpr std::array<std::string_view, 31> textTools{
+    "awk",  "base64", "cat",     "chmod",     "cut",   "flock",    "grep",     "head",
+    "kill", "ls",     "mkdir",   "mktemp",    "mv",    "perl",     "readlink", "rm",
+    "sed",  "setsid", "sh",      "sha256sum", "sleep", "sort",     "sync",     "tail",
+    "tee",  "test",   "timeout", "tr",        "true",  "truncate", "wc"};
 } // namespace Lab

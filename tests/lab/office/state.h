@@ -42,6 +42,7 @@ struct Pool {
     bool suspended = false;
     bool full = false;
     std::map<std::string, Volume> volumes; // below rpool/data
+    std::optional<std::map<std::string, Volume>> saved; // below rpool/data/binome-saved
 };
 
 struct GuestConfig {

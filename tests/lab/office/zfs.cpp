@@ -79,6 +79,29 @@ long long usedBytes(const Volume &volume)
     return volume.sizeGiB * (400LL << 20);
 }
 
+long long poolBytes(const Pool &pool)
+{
+    return static_cast<long long>(pool.sizeGiB) << 30;
+}
+
+long long allocatedBytes(const Pool &pool)
+{
+    long long used = 6LL << 30;
+    for (const auto &[name, volume] : pool.volumes)
+        used += usedBytes(volume);
+    if (pool.saved) {
+        for (const auto &[name, volume] : *pool.saved)
+            used += usedBytes(volume);
+    }
+    return pool.full ? poolBytes(pool) : used;
+}
+
+void beginResilver(Host host)
+{
+    host.local().pool.mirror = Mirror::Resilvering;
+    host.local().pool.replacedAt = host.now();
+}
+
 const char *poolHealth(const Pool &pool)
 {
     if (pool.suspended)

@@ -20,6 +20,9 @@ std::string transferError(Host host); // empty if the peer can receive
 
 long long bytesWritten(const Writes &writes, const Writes &since);
 long long usedBytes(const Volume &volume);
+long long poolBytes(const Pool &pool);
+long long allocatedBytes(const Pool &pool);
+void beginResilver(Host host);
 const char *poolHealth(const Pool &pool);
 void tickPool(Host host);
 } // namespace Lab::Office

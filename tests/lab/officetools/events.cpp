@@ -40,12 +40,6 @@ void destroyReplica(const Invocation &call)
         call.host.peer().local().pool.volumes.erase(volume);
 }
 
-void replacePoolDisk(const Invocation &call)
-{
-    call.host.local().pool.mirror = Mirror::Resilvering;
-    call.host.local().pool.replacedAt = call.host.now();
-}
-
 void clearFaults(const Invocation &call)
 {
     NodeState &local = call.host.local();
@@ -67,7 +61,7 @@ constexpr OfficeEvent officeEvents[]{
     {"clear-faults NODE", clearFaults},
     {"disk-fail NODE rpool",
      [](const Invocation &call) { call.host.local().pool.mirror = Mirror::Degraded; }},
-    {"disk-replace NODE rpool", replacePoolDisk},
+    {"disk-replace NODE rpool", [](const Invocation &call) { beginResilver(call.host); }},
     {"guest-add-disk ID", addGuestDisk},
     {"guest-start-fails ID NODE",
      [](const Invocation &call) { call.host.local().failingStarts.insert(call.guest(1)); }},

@@ -1,14 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "office/zfs.h"
-#include "officetools/tools.h"
+#include "officetools/datasettool.h"
 
 namespace Lab::Office
 {
 namespace
 {
-using Properties = std::map<std::string, std::string>;
-
 // On a suspended pool, the real commands can wait in the kernel.
 Answer blockWhileSuspended(const Invocation &call)
 {
@@ -18,86 +16,9 @@ Answer blockWhileSuspended(const Invocation &call)
         [call] { return runCommand(call.host.cluster(), call.host.name(), call.words); });
 }
 
-long long poolBytes(const Pool &pool)
-{
-    return static_cast<long long>(pool.sizeGiB) << 30;
-}
-
-long long allocatedBytes(const Pool &pool)
-{
-    long long used = 6LL << 30;
-    for (const auto &[name, volume] : pool.volumes)
-        used += usedBytes(volume);
-    return pool.full ? poolBytes(pool) : used;
-}
-
-std::vector<Properties> datasetRows(const Pool &pool)
-{
-    const std::string available = std::to_string(poolBytes(pool) - allocatedBytes(pool));
-    std::vector<Properties> rows;
-    const auto add = [&](const std::string &name, long long used, long long written) {
-        rows.push_back({{"name", name},
-                        {"used", std::to_string(used)},
-                        {"avail", available},
-                        {"written", std::to_string(written)}});
-    };
-    for (const char *parent : {"rpool", "rpool/data"})
-        add(parent, allocatedBytes(pool), 24576);
-    for (const auto &[name, volume] : pool.volumes)
-        add("rpool/data/" + name, usedBytes(volume),
-            volume.snapshots.empty() ? usedBytes(volume)
-                                     : bytesWritten(volume.writes, volume.snapshots.back().writes));
-    return rows;
-}
-
-std::vector<Properties> snapshotRows(const Pool &pool)
-{
-    std::vector<Properties> rows;
-    for (const auto &[name, volume] : pool.volumes) {
-        const Snapshot *previous = nullptr;
-        for (const Snapshot &snapshot : volume.snapshots) {
-            const long long written
-                = previous ? bytesWritten(snapshot.writes, previous->writes) : usedBytes(volume);
-            rows.push_back({{"name", "rpool/data/" + name + "@" + snapshot.name},
-                            {"guid", std::to_string(snapshot.guid)},
-                            {"creation", std::to_string(snapshot.created)},
-                            {"written", std::to_string(written)}});
-            previous = &snapshot;
-        }
-    }
-    return rows;
-}
-
-Answer printRows(const Invocation &call, const std::vector<Properties> &rows, const Words &columns)
-{
-    std::string text;
-    for (const Properties &row : rows) {
-        for (const std::string &column : columns) {
-            if (!row.contains(column))
-                return call.notSimulated();
-            text += row.at(column) + (&column == &columns.back() ? "\n" : "\t");
-        }
-    }
-    return printed(text);
-}
-
 Answer zfsTool(const Invocation &call)
 {
-    const Pool &pool = call.host.local().pool;
-    if (pool.suspended)
-        return blockWhileSuspended(call);
-    if (call.at(1) == "get" && call.has("written") && call.option("-o") == "name,value") {
-        std::vector<Properties> rows = snapshotRows(pool);
-        std::erase_if(rows, [&call](const Properties &row) { return !call.has(row.at("name")); });
-        return printRows(call, rows, {"name", "written"});
-    }
-    if (call.at(1) != "list")
-        return call.notSimulated();
-    std::vector<Properties> rows
-        = call.option("-t") == "snapshot" ? snapshotRows(pool) : datasetRows(pool);
-    if (call.option("-d") == "0")
-        rows.resize(1);
-    return printRows(call, rows, splitAt(call.has("-o") ? call.option("-o") : "name,written", ','));
+    return call.host.local().pool.suspended ? blockWhileSuspended(call) : datasetTool(call);
 }
 
 std::string poolNotice(Host host)
@@ -134,6 +55,10 @@ Answer poolTool(const Invocation &call)
     const Pool &pool = call.host.local().pool;
     if (pool.suspended)
         return blockWhileSuspended(call);
+    if (call.at(1) == "replace" && pool.mirror == Mirror::Degraded) {
+        beginResilver(call.host);
+        return {};
+    }
     if (call.at(1) != "status")
         return call.notSimulated();
     const auto device = [](const char *name, const char *state, const char *remark = "") {

@@ -39,7 +39,7 @@ Problem problemAfterFailover(const QString &id, const ClusterSnapshot &snapshot)
 }
 
 const QString newerWritesId = u"data.newerWrites:101"_s;
-const QString pauseOfJob = u"Run on pve2: pvesr disable 101-0"_s;
+const QString pauseOfJob = u"or on pve2: pvesr disable 101-0"_s;
 } // namespace
 
 class TstNewerWrites : public QObject
@@ -86,7 +86,7 @@ private slots:
         pair.pve.storage += "replication.cfg:\tdisable 1\n";
         const ClusterSnapshot now = withListedReplica(pair);
         QVERIFY(logText(problemAfterFailover(newerWritesId, now).nextStep)
-                    .endsWith(u"pvesr enable 101-0"));
+                    .contains(u"node CLUSTER restore pve1"));
         QVERIFY(findingTextOf(guestPlanOf(VerbKind::Migrate, 101, now), "data.newerWrites")
                     .contains(u"this action erases them"));
     }
@@ -118,6 +118,16 @@ private slots:
             QVERIFY(findingTextOf(plan, "data.newerWrites").endsWith(pauseOfJob));
             QVERIFY(findingTextOf(plan, "data.failback").contains(u"back to pve1 (home)"));
         }
+    }
+
+    void aRestorationThatFailbackWouldOutrunNeedsATypedName()
+    {
+        ZfsPair pair = pairAfterFailover();
+        pair.pve.haRules = "node-affinity: home\n\tresources vm:101\n\tnodes pve1\n";
+        const ActionPlan plan = nodePlanOf(VerbKind::RestoreNode, pve1, withListedReplica(pair));
+        QVERIFY2(!plan.blocked(), qPrintable(logText(plan.findings.value(0).text)));
+        QVERIFY(findingTextOf(plan, "data.failback").contains(u"back to pve1 (home)"));
+        QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
     }
 
     void aMigrationIsNotAFailover()

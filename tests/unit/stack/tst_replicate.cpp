@@ -166,13 +166,19 @@ private slots:
         QVERIFY(checksOf(pair).startsWith("replicate.start"));
     }
 
+    void aPausedJobIsResumedWithAWarning()
+    {
+        ZfsPair disabled;
+        disabled.pve.storage += "replication.cfg:\tdisable 1\n";
+        const ActionPlan plan = planVerb(replicate101, disabled.snapshot());
+        QVERIFY(checksOf(disabled).contains("replicate.disabled"));
+        QVERIFY(!plan.blocked() && plan.steps.front().info.preview.endsWith(u"pvesr enable 101-0"));
+    }
+
     void aJobThatCannotRunBlocks()
     {
         QVERIFY(checksOf({}, {.kind = VerbKind::Replicate, .vmid = 100})
                     .startsWith("blocked replicate.job"));
-        ZfsPair disabled;
-        disabled.pve.storage += "replication.cfg:\tdisable 1\n";
-        QVERIFY(checksOf(disabled).startsWith("blocked replicate.disabled"));
         ZfsPair withoutTarget;
         withoutTarget.pve.dead = pve1;
         QVERIFY(checksOf(withoutTarget).startsWith("blocked node.unsound: pve1 is unreachable"));

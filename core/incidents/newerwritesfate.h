@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/incidents/incidentrecord.h"
+#include "core/model/facts/clustersnapshot.h"
+
+// What became of the writes that an incident left on the old node: saved, or erased.
+namespace Core
+{
+// Whether the nodes' volumes have yet to show that for one of its guests.
+bool awaitsFateOfNewerWrites(const IncidentRecord &record, const ClusterSnapshot &snapshot);
+QList<TimelineEntry> fateOfNewerWritesEntries(const IncidentRecord &record,
+                                              const ClusterSnapshot &snapshot,
+                                              const QDateTime &now);
+// Appends those entries of the timeline, or else the hint that the writes can be kept.
+Message withFateOfNewerWrites(Message loss, const IncidentRecord &record);
+} // namespace Core

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/facts/clustersnapshot.h"
+#include "core/model/health/problem.h"
+
+// The read-only copies that keep the writes which a failover left on the old node.
+namespace Core
+{
+struct SavedWrites {
+    NodeName node;
+    int guest = 0;
+    QList<ZfsSavedCopy> copies = {};
+    Bytes size() const;
+    QStringList datasets() const;
+};
+
+QList<SavedWrites> savedWritesOf(const ClusterSnapshot &snapshot); // as each node last listed them
+// Whether the node has a copy of each of the guest's replicated volumes, made since their last
+// replication.
+bool areWritesSaved(int guest, const Machine &node);
+Message savedWritesReadingAdvice(const SavedWrites &saved);
+Problems savedWritesProblems(const ClusterSnapshot &snapshot);
+} // namespace Core

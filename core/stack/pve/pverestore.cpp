@@ -1,0 +1,278 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pverestore.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/node/restoreplan.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/limitedshell.h"
+#include "core/action/steps/testedstep.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/membership.h"
+#include "core/model/health/replicationjob.h"
+#include "core/stack/corosync/corosyncstart.h"
+#include "core/stack/pve/haservices.h"
+#include "core/stack/pve/jobsteps.h"
+#include "core/stack/pve/newerwriteschecks.h"
+#include "core/stack/pve/pveplan.h"
+#include "core/stack/pve/replicationrun.h"
+#include "core/stack/pve/savewritesstep.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+using GuestJobs = QList<GuestReplication>;
+
+// The jobs whose first run from the peer will overwrite the volumes on `node`. A failover leaves a
+// job without state, which shows at once, whereas the listing of the volumes can lag.
+GuestJobs overwritingJobs(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const Machine &peer = machineOf(snapshot, peerOf(snapshot, node));
+    GuestJobs jobs = replicationJobsOf(snapshot);
+    jobs.removeIf([&](const GuestReplication &job) {
+        return replicationSourceOf(job.guest, snapshot) != peer.name
+            || (job.target != node && job.target != peer.name)
+            || lastKnownRunOf(job.guest, peer, node).last;
+    });
+    return jobs;
+}
+
+QStringList idsOfJobs(const GuestJobs &jobs, std::optional<bool> disabled = {})
+{
+    QStringList ids;
+    for (const GuestReplication &job : jobs) {
+        if (job.disabled == disabled.value_or(job.disabled))
+            ids << job.id;
+    }
+    return ids;
+}
+
+GuestVolumes replicatedVolumesOf(int guest, const ClusterSnapshot &snapshot)
+{
+    GuestVolumes volumes{.guest = guest};
+    const auto nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    const GuestStorage files = nodes.empty() ? GuestStorage() : nodes.front().reported;
+    volumes.name = longGuestName(guest, files.settings.value(guest).name);
+    for (const GuestDisk &disk : startupOf(guest, files).disks + files.kept) {
+        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
+        if (disk.guest == guest && storage && isReplicable(disk, *storage))
+            volumes.datasets << storage->dataset + u'/' + disk.volume.section(u'/', -1);
+    }
+    volumes.datasets.removeDuplicates();
+    return volumes;
+}
+
+// Without these facts, a job that erases writes would go unnoticed.
+void requireJobStates(PlanDraft &draft, const NodeName &peer)
+{
+    const Machine &machine = machineOf(draft.snapshot, peer);
+    if (!freshFact(machine, machine.guestStorage) || !freshFact(machine, machine.placements)
+        || !freshFact(machine, machine.pveReplicationRuns))
+        draft.block("replicate.unknown",
+                    Message::tr("%1 has not reported its replication jobs", {peer.text()}));
+}
+
+void addReplicationPause(PlanDraft &draft)
+{
+    const NodeName node = draft.verb.node;
+    const NodeName peer = peerOf(draft.snapshot, node);
+    requireJobStates(draft, peer);
+    const QStringList running = idsOfJobs(overwritingJobs(node, draft.snapshot), false);
+    if (!running.isEmpty())
+        draft.add(pauseJobsStep(peer, running));
+    warnOfFailback(draft.plan, node, draft.snapshot);
+}
+
+// A job that the administrator has disabled stays so.
+GuestJobs jobsOfRestoration(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const GuestJobs overwriting = overwritingJobs(node, snapshot);
+    GuestJobs jobs = replicationJobsOf(snapshot);
+    jobs.removeIf(
+        [&](const GuestReplication &job) { return job.disabled && !overwriting.contains(job); });
+    return jobs;
+}
+
+Expected<void> checkJobsCurrent(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    if (reportsOfFact(snapshot, &Machine::guestStorage).empty())
+        return undeterminedError(Message::tr("No node has reported the replication jobs"));
+    for (const GuestReplication &job : jobsOfRestoration(node, snapshot)) {
+        const ReplicationJob graded = assessReplicationJob(job, snapshot);
+        if (graded.state != ReplicaState::Current)
+            return conditionNotMetError(
+                Message::tr("%1: %2", {QString::number(job.guest), MessageList{graded.detail}}));
+    }
+    return {};
+}
+
+// One failing job does not keep the other guests without a replica.
+Expected<void> runJobsTogether(Shell &shell, const GuestJobs &jobs, const QList<NodeName> &nodes)
+{
+    std::vector<ReplicationRun> runs;
+    for (const GuestReplication &job : jobs)
+        runs.emplace_back(job.guest, job.id, nodes).requestEarly(shell);
+    for (ReplicationRun &run : runs) {
+        if (Expected<void> done = run.awaitResult(shell); !done)
+            return done;
+    }
+    return {};
+}
+
+Step replicateAllStep(const NodeName &node, const GuestJobs &jobs, const ClusterSnapshot &snapshot)
+{
+    return {{.title = Message::tr("Copy the data to %1", {node.text()}),
+             .preview = u"pvesr schedule-now "_s + idsOfJobs(jobs).join(u"\npvesr schedule-now "),
+             .timeout = 72h,
+             .mayStopWatching = true,
+             .runsUnattended = true},
+            [jobs, nodes = nodesOf(snapshot)](Shell &shell) {
+                return runJobsTogether(shell, jobs, nodes);
+            },
+            [node](Shell &shell) {
+                return awaitWithin(shell, 3min, std::bind_front(checkJobsCurrent, node));
+            }};
+}
+
+void addReplicaCopy(PlanDraft &draft)
+{
+    const NodeName node = draft.verb.node;
+    const NodeName peer = peerOf(draft.snapshot, node);
+    if (const GuestJobs overwriting = overwritingJobs(node, draft.snapshot);
+        !overwriting.isEmpty()) {
+        QList<GuestVolumes> guests;
+        for (const GuestReplication &job : overwriting)
+            guests << replicatedVolumesOf(job.guest, draft.snapshot);
+        draft.note("restore.saves",
+                   Message::tr("If these guests wrote on %1 after their last replication, a "
+                               "read-only copy of their disks is saved there: %2",
+                               {node.text(), listOf(guests, &GuestVolumes::name)}));
+        draft.add(saveWritesStep(node, peer, guests));
+        draft.add(resumeJobsStep(peer, idsOfJobs(overwriting)));
+    }
+    if (const GuestJobs jobs = jobsOfRestoration(node, draft.snapshot); !jobs.isEmpty())
+        draft.add(replicateAllStep(node, jobs, draft.snapshot));
+}
+
+bool areJobsCurrent(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return checkJobsCurrent(node, snapshot).has_value();
+}
+
+bool isOnlineForHa(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    if (!isQuorateMemberNode(node, snapshot) || !status)
+        return false;
+    const std::optional<PveHaNode> entry = haNodeOf(node, snapshot);
+    return status->idle || status->disarmed || !entry || entry->state == PveNodeState::Online
+        || entry->state == PveNodeState::Maintenance;
+}
+
+Expected<void> rejoinPve(Shell &shell, const NodeName &node)
+{
+    return rejoinAfterBoot(
+        shell, node,
+        conditionFrom(std::bind_front(isOnlineForHa, node),
+                      Message::tr("%1 has not joined the cluster yet", {node.text()})));
+}
+
+// The HA manager refuses the maintenance of an offline node, so the job cannot add this hold. Setup
+// does, for a node that it joins. A lone survivor's maintenance must not block its peer's return.
+NodeHold maintenanceAsHold(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return isInHaMaintenance(node, snapshot) && !survivorOf(node, snapshot).isEmpty()
+        ? NodeHold::Returning
+        : NodeHold::None;
+}
+
+Expected<void> checkFitForPveGuests(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    if (const Message fault = haDaemonFaultOf(node, snapshot); !fault.isEmpty())
+        return conditionNotMetError(fault);
+    return checkJobsCurrent(node, snapshot);
+}
+} // namespace
+
+ActionPlan planPveRestoration(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    static const RestoreStack stack{
+        .planMigration = pvePlannerFor(VerbKind::Migrate),
+        .hasRejoined = isOnlineForHa,
+        .rejoin = rejoinPve,
+        .rejoinPreview = previewOf(startCorosyncCommand()),
+        .holding
+        = NodeHolding{.holdOf = maintenanceAsHold,
+                      .holdStep = [](const NodeName &,
+                                     const ClusterSnapshot &) { return std::optional<Step>(); },
+                      .checkFit = checkFitForPveGuests,
+                      .planAdmission = pvePlannerFor(VerbKind::EndMaintenance),
+                      .fitnessPreview = u"ha-manager status; pvesr status"_s,
+                      .admissionPreview
+                      = u"ha-manager crm-command node-maintenance disable NODE"_s},
+        .replicas = ReplicaRestoration{.isComplete = areJobsCurrent,
+                                       .addPause = addReplicationPause,
+                                       .addCopy = addReplicaCopy}};
+    return planRestoration(stack, verb, snapshot);
+}
+
+ActionPlan planReplicationPause(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const char *title = QT_TRANSLATE_NOOP("Core", "Pause replication to %1");
+    NodeDraft draft{{verb, snapshot, nodePlan(verb, snapshot, title)}};
+    draft.requireOneClick();
+    if (draft.plan.blocked())
+        return draft.plan;
+    const NodeName peer = peerOf(snapshot, verb.node);
+    draft.plan.touches = {peer};
+    checkNode(draft.plan, peer, snapshot);
+    addReplicationPause(draft);
+    if (draft.plan.steps.empty())
+        draft.block(
+            "replicate.nothing",
+            Message::tr("No running job would erase newer writes on %1", {verb.node.text()}));
+    else
+        draft.note("replicate.paused",
+                   Message::tr("The guests cannot fail over until Restore redundancy has saved "
+                               "their writes on %1 and resumed the jobs",
+                               {verb.node.text()}));
+    return draft.finishPlan();
+}
+
+ActionPlan planWritesDiscard(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const QString guest = QString::number(verb.vmid);
+    PlanDraft draft{
+        verb, snapshot,
+        planFor(verb, snapshot, Message::tr("Discard the saved copy of guest %1", {guest}))};
+    QList<SavedWrites> found = savedWritesOf(snapshot);
+    found.removeIf([&verb](const SavedWrites &saved) {
+        return saved.guest != verb.vmid || (!verb.target.isEmpty() && saved.node != verb.target);
+    });
+    if (found.size() != 1) {
+        draft.block(
+            "discard.copy",
+            found.isEmpty()
+                ? Message::tr("No saved copy of guest %1 is listed", {guest})
+                : Message::tr("Both nodes have a saved copy of guest %1. Name the node", {guest}));
+        return draft.plan;
+    }
+    const SavedWrites &saved = found.constFirst();
+    draft.plan.touches = {saved.node};
+    if (!isMachineReachable(machineOf(snapshot, saved.node)))
+        draft.block("node.unreachable", Message::tr("%1 is unreachable", {saved.node.text()}));
+    draft.warn(
+        "discard.loss",
+        Message::tr("The writes that only these datasets on %1 hold will be lost for good: %2",
+                    {saved.node.text(), saved.datasets().join(u", ")}));
+    draft.requireTypedName(guest, /*reason=*/true);
+    draft.add(discardWritesStep(saved));
+    return draft.finishPlan();
+}
+} // namespace Core

@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/facts/firstof.h"
+#include "core/stack/pve/zfsdisksurvey.h"
+#include "core/stack/stacks.h"
+#include "tests/testmain.h"
+#include "tests/unit/probedpair.h"
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// The tables have the form that OpenZFS 2.3.2 prints after the loss of a boot disk.
+QByteArray statusWith(const QByteArray &members)
+{
+    return "  pool: rpool\n state: DEGRADED\nconfig:\n\n\tNAME   STATE  READ WRITE CKSUM\n"
+           "\trpool  DEGRADED  0  0  0\n"
+        + members + "\t    13229236587590793709  UNAVAIL  0  0  0  was /dev/sdb3\n\n"
+        + "errors: No known data errors\n";
+}
+
+const QByteArray blankDisk = "disk-sectors 6291456\ndisk-sector-size 512\ndisk-probed yes\n";
+
+struct DegradedNode : ProbedPair {
+    DegradedNode()
+    {
+        box.write(u"/guids"_s,
+                  statusWith("\t  7199938799264609802  DEGRADED  0  0  0\n"
+                             "\t    5051926831549315080  ONLINE  0  0  0\n"));
+        box.write(
+            u"/paths"_s,
+            statusWith("\t  mirror-0  DEGRADED  0  0  0\n\t    /dev/sda3  ONLINE  0  0  0\n"));
+        box.command(u"zpool"_s,
+                    "if [ $2 = -g ]; then f=guids; else f=paths; fi; cat \"${0%/bin/zpool}/$f\"");
+        box.write(u"/proc/spl/kstat/zfs/rpool/state"_s, "DEGRADED\n");
+        box.write(u"/proc/mounts"_s, "rpool/ROOT/pve-1 / zfs rw 0 0\n");
+        box.write(u"/etc/kernel/proxmox-boot-uuids"_s, "B198-5529\nDEAD-0000\n");
+        box.write(u"/sys/block/sda/size"_s, "8000000\n");
+        box.write(u"/sys/block/sda/queue/logical_block_size"_s, "512\n");
+        for (const int number : {1, 2, 3}) {
+            const QString folder = u"/sys/block/sda/sda%1/"_s.arg(number);
+            box.write(folder + u"partition"_s, QByteArray::number(number) + '\n');
+            box.write(folder + u"start"_s, QByteArray::number(number * 1'000'000) + '\n');
+            box.write(folder + u"size"_s, "1000000\n");
+        }
+        QDir(box.root()).mkpath(u"dev/disk/by-uuid"_s);
+        QFile::link(u"../../sda2"_s, bootLink());
+    }
+
+    QString bootLink() const { return box.root() + u"/dev/disk/by-uuid/B198-5529"_s; }
+
+    // Runs the real survey, which finds no disk to probe here, and adds `candidates` to its output.
+    ActionPlan planWith(const QByteArray &candidates, const QString &wanted = {})
+    {
+        probe("zfs-status");
+        const ActionPlan plan
+            = planVerb({.kind = VerbKind::ReplaceDisk, .node = pve1, .disk = wanted}, snapshot);
+        if (!plan.query)
+            return plan;
+        QProcess survey;
+        survey.setEnvironment({u"BINOME_ROOT="_s + box.root(),
+                               u"PATH=%1/bin:%2"_s.arg(box.root(), qEnvironmentVariable("PATH"))});
+        survey.setWorkingDirectory(box.root());
+        survey.start(plan.query->command.program, plan.query->command.arguments);
+        survey.waitForFinished();
+        return plan.query->complete(CommandOutput{
+            .exitCode = survey.exitCode(),
+            .out = survey.readAllStandardOutput().replace("surveyed", candidates + "surveyed")});
+    }
+};
+
+QByteArray candidate(const QByteArray &name, const QByteArray &facts)
+{
+    return "candidate /dev/" + name + "\ndisk-device /dev/" + name + "\ndisk-serial S" + name + '\n'
+        + facts;
+}
+
+QString previewsOf(const ActionPlan &plan)
+{
+    QStringList previews;
+    for (const Step &step : plan.steps)
+        previews << step.info.preview;
+    return previews.join(u'\n');
+}
+} // namespace
+
+class TstZfsDisk : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aBootDiskGetsItsLoaderBeforeItJoinsThePool()
+    {
+        DegradedNode node;
+        const ActionPlan plan = node.planWith(candidate("sdc", blankDisk));
+        QVERIFY2(!plan.blocked(), qPrintable(logText(plan.findings.value(0).text)));
+        QCOMPARE(plan.confirmation.expected, u"Ssdc"_s);
+        const QRegularExpression order(
+            u"/dev/sda /dev/sdc .*--load-backup.*/dev/sdc2.*proxmox-boot-tool init.*"
+            "zpool replace rpool 13229236587590793709 /dev/sdc3"_s,
+            QRegularExpression::DotMatchesEverythingOption);
+        QVERIFY2(previewsOf(plan).contains(order), qPrintable(previewsOf(plan)));
+    }
+
+    void aDiskOfTheSameSizeFitsAFullTable()
+    {
+        DegradedNode node;
+        node.box.write(u"/sys/block/sda/size"_s, "4000033\n");
+        QVERIFY(!node.planWith(candidate("sdc", "disk-sectors 4000033\n" + blankDisk)).blocked());
+    }
+
+    void anUnsuitableDiskIsRefused_data()
+    {
+        QTest::addColumn<QByteArray>("facts");
+        QTest::addColumn<QString>("reason");
+        const QByteArray ours = "table " + replacementTableGuid(u"13229236587590793709"_s).toUtf8();
+        QTest::newRow("small") << QByteArray("disk-sectors 4000047\n" + blankDisk)
+                               << u"too small"_s;
+        QTest::newRow("sectors") << QByteArray("disk-sector-size 4096\n" + blankDisk) << u"4096"_s;
+        QTest::newRow("data") << QByteArray("disk-use signature ext4\n" + blankDisk) << u"ext4"_s;
+        QTest::newRow("of another replacement")
+            << QByteArray(ours.chopped(1) + "0\ndisk-use partition sdc1\n" + blankDisk)
+            << u"sdc1"_s;
+        QTest::newRow("ours, but busy")
+            << QByteArray(ours + "\ndisk-use busy\n" + blankDisk) << u"exclusively"_s;
+        QTest::newRow("the good disk")
+            << QByteArray("in-pool yes\ndisk-use busy\n" + blankDisk) << u"Do not remove"_s;
+        QTest::newRow("unchecked") << QByteArray("disk-sectors 6291456\n") << u"did not finish"_s;
+    }
+
+    void anUnsuitableDiskIsRefused()
+    {
+        QFETCH(const QByteArray, facts);
+        QFETCH(const QString, reason);
+        const ActionPlan plan = DegradedNode().planWith(
+            candidate("sdc", facts) + candidate("sdd", blankDisk), u"Ssdc"_s);
+        QVERIFY(plan.blocked() && plan.steps.empty());
+        const QString refusal = logText(plan.findings.first().text);
+        QVERIFY2(refusal.contains(reason), qPrintable(refusal));
+    }
+
+    void aRootDiskWithoutABootPartitionIsAProblemAndNoModel()
+    {
+        DegradedNode node;
+        node.probe("zfs-status");
+        QCOMPARE(node.problems("disk.unbootable"), QString());
+        QFile::remove(node.bootLink());
+        QVERIFY(node.planWith(candidate("sdc", blankDisk)).blocked());
+        QCOMPARE(node.problems("disk.unbootable"), u"disk.unbootable:sda@pve1"_s);
+    }
+};
+
+BINOME_TEST(TstZfsDisk)
+#include "tst_zfsdisk.moc"
