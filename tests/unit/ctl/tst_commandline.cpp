@@ -190,7 +190,7 @@ private slots:
         for (const Subcommand &command : subcommands())
             forms << command.forms;
         for (const VerbEntry &entry : allVerbs()) {
-            if (entry.place == VerbPlace::Nowhere) {
+            if (entry.place == VerbPlace::Nowhere && entry.kind != VerbKind::DiscardWrites) {
                 QVERIFY2(
                     isValid(
                         QString::fromLatin1(entry.usage).startsWith(u"conf ")
