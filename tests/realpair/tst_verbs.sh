@@ -43,7 +43,8 @@ declare -A verbs_of_test=(
 )
 declare -A not_applicable=(
     ['offered only on Proxmox VE']='emptyNode stopRgmanager startRgmanager powerSoft replicate startGuest shutdownGuest
-        takeOverGuest relocate restartService stopGuest resetGuest manageGuest releaseGuest protectGuest unprotectGuest'
+        takeOverGuest relocate restartService stopGuest resetGuest manageGuest releaseGuest protectGuest unprotectGuest
+        pauseReplication discardWrites replaceDisk'
     ['needs the DRBD module, and these nodes have no kernel of their own']='connect disconnect pauseSync resumeSync verify
         repair primary secondary attach detach adjust invalidate setRate restoreCopy dropCopy acknowledgeLoss'
 )

@@ -3,6 +3,7 @@
 #include "core/model/health/nodedifferences.h"
 
 #include "core/base/linediff.h"
+#include "core/base/shortlist.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/newsystem.h"
 #include "core/model/health/problemtypes.h"

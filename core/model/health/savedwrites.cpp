@@ -3,6 +3,7 @@
 #include "core/model/health/savedwrites.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
 #include "core/model/health/problemtypes.h"
 
 #include <algorithm>
