@@ -120,6 +120,20 @@ bool officePowerVerbHolds(const Verb &verb, const Lab::World &before, const Lab:
         return node.running() && node.boots > before.node(node.id).boots;
     }
 }
+
+QList<VerbCase> storageCases()
+{
+    using enum VerbKind;
+    const QString lost = u"wait 100; power-off node2; wait 300"_s;
+    const QString isProtected
+        = u"on node1 pvesr create-local-job 104-0 node2 --comment binome-protect; on node1 ha-manager add vm:104; wait 200"_s;
+    return {{{.kind = ProtectGuest, .vmid = 104}},
+            {{.kind = UnprotectGuest, .vmid = 104}, isProtected},
+            {{RestoreNode, nodeName(2)}, lost},
+            {{PauseReplication, nodeName(2)}, lost},
+            {{.kind = DiscardWrites, .vmid = 103}, lost + u"; restore node2; wait 70"_s},
+            {{ReplaceDisk, nodeName(2)}, u"disk-fail node2 rpool; wait 70"_s}};
+}
 } // namespace
 
 std::function<bool(const Verb &)> OfficeCluster::effectTest() const
@@ -149,7 +163,7 @@ QList<VerbCase> OfficeCluster::verbCases() const
     const QString alone = u"power-cut quorum; power-off node1; wait 200; "_s;
     const QString forced = alone
         + u"on node2 systemctl stop corosync-qdevice; on node2 corosync-cmapctl -s quorum.device.votes u32 0; on node2 pvecm expected 1; wait 5; boot quorum; boot node1; wait 400"_s;
-    return {
+    const QList<VerbCase> cases{
         {node(Fence)},
         {node(PowerOn), u"shutdown node2; wait 300"_s},
         {node(PowerOff), left},
@@ -192,14 +206,7 @@ QList<VerbCase> OfficeCluster::verbCases() const
         {guest(RecoverService, 103),
          u"guest-start-fails 103 node1; guest-start-fails 103 node2; guest-stop 103; wait 200; clear-faults node1; clear-faults node2"_s},
         {guest(ManageGuest, 105)},
-        {guest(ReleaseGuest, 103)},
-        {guest(ProtectGuest, 104)},
-        {guest(UnprotectGuest, 104),
-         u"on node1 pvesr create-local-job 104-0 node2 --comment binome-protect; on node1 ha-manager add vm:104; wait 200"_s},
-        {node(RestoreNode), u"wait 100; power-off node2; wait 300"_s},
-        {node(PauseReplication), u"wait 100; power-off node2; wait 300"_s},
-        {guest(DiscardWrites, 103),
-         u"wait 100; power-off node2; wait 300; restore node2; wait 70"_s},
-        {node(ReplaceDisk), u"disk-fail node2 rpool; wait 70"_s}};
+        {guest(ReleaseGuest, 103)}};
+    return cases + storageCases();
 }
 } // namespace Faults

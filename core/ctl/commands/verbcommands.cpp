@@ -36,7 +36,7 @@ int runHaStatus(const CommandLine &line)
     return printHaStatus(line.argument("CLUSTER"), line.has(jsonOption));
 }
 
-QList<Form> nodeForms()
+QList<Form> nodeRecoveryForms()
 {
     using enum VerbKind;
     return {
@@ -64,6 +64,13 @@ QList<Form> nodeForms()
                            "Print the configuration of NODE as last recorded on this computer, or "
                            "as of DATE (YYYY-MM-DD)."),
          QList<Option>{}, printRecordedConfiguration},
+    };
+}
+
+QList<Form> nodeServiceForms()
+{
+    using enum VerbKind;
+    return {
         verbForm(Maintenance, "CLUSTER maintenance NODE",
                  QT_TRANSLATE_NOOP("Core", "Move the guests off NODE and take it out of service."),
                  {"node CLUSTER standby NODE"}),
@@ -308,7 +315,7 @@ Subcommand nodeSubcommand()
             .summary = QT_TRANSLATE_NOOP(
                 "Core", "list, drain, reboot and fence nodes; handle a node that is down"),
             .manual = "binomectl-fence",
-            .forms = nodeForms(),
+            .forms = nodeRecoveryForms() + nodeServiceForms(),
             .options = withActionOptions(restoreNodeOptions()),
             .notes = QT_TRANSLATE_NOOP(
                 "Core",
