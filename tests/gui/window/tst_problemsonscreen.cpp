@@ -138,7 +138,7 @@ private slots:
     {
         for (const QString &code :
              {u"guest.paused"_s, u"guest.blocked"_s, u"io.suspended"_s, u"resource.failed"_s,
-              u"replication.outOfSync"_s, u"replica.behind"_s, u"failover.blocked"_s,
+              u"replication.outOfSync"_s, u"replica.first-run"_s, u"failover.blocked"_s,
               u"failover.designRisk"_s, u"failover.unknown"_s, u"fence.path"_s, u"C15"_s, u"C21"_s,
               u"corosync.broken"_s, u"configuration.warning"_s, u"storage.raid"_s}) {
             Core::Problems problems{Core::makeProblem(code, u"node2"_s, {})};
