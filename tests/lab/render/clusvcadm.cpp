@@ -79,7 +79,7 @@ bool busy(const Service &service)
 }
 
 // There is no timeout: a start may take minutes, and blocks for as long as fencing is pending.
-Answer whenSettled(const Request &request, std::function<int(const Service &)> codeOf)
+Answer whenSettled(const Request &request, const std::function<int(const Service &)> &codeOf)
 {
     return continueWhen([request] { return !request.service() || !busy(*request.service()); },
                         [request, codeOf] {
