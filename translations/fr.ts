@@ -23031,20 +23031,12 @@
         <translation>La tâche est suspendue, et reprendra selon sa planification</translation>
     </message>
     <message>
-        <source>%1 was replicated to %2 before its newer writes could be saved, so they are lost</source>
-        <translation>La réplication de %1 vers %2 a eu lieu avant la sauvegarde de ses écritures récentes, qui sont perdues</translation>
-    </message>
-    <message>
         <source>Not enough space in %1 on %2 to save the newer writes: %3 needed, %4 free. Free some space, or give up the writes of a guest with “Replicate now”</source>
         <translation>Espace insuffisant dans %1 sur %2 pour sauvegarder les écritures récentes&#xa0;: %3 requis, %4 libres. Libérez de l’espace, ou abandonnez les écritures d’une VM avec «&#xa0;Répliquer maintenant&#xa0;»</translation>
     </message>
     <message>
         <source>Saving %1</source>
         <translation>Sauvegarde de %1</translation>
-    </message>
-    <message>
-        <source>%1 wrote %2 on %3 after its last replication. A read-only copy of its disks is saved there</source>
-        <translation>%1 a écrit %2 sur %3 après sa dernière réplication. Une copie de ses disques y est sauvegardée en lecture seule</translation>
     </message>
     <message>
         <source>Save the newer writes on %1</source>
@@ -23149,6 +23141,14 @@
     <message>
         <source>%1 is a working disk of %2. Do not remove or erase it</source>
         <translation>%1 est un disque sain de %2. Ne le retirez pas et ne l’effacez pas</translation>
+    </message>
+    <message>
+        <source>These containers stay on %1, because a move restarts them: %2</source>
+        <translation>Ces conteneurs restent sur %1, car un déplacement les redémarre&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>These guests wrote on %1 after their last replication, and a read-only copy of their disks is saved there: %2</source>
+        <translation>Ces VM ont écrit sur %1 après leur dernière réplication, et une copie de leurs disques y est sauvegardée en lecture seule&#xa0;: %2</translation>
     </message>
 </context>
 <context>

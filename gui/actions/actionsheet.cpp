@@ -327,6 +327,8 @@ void ActionSheet::refreshOutcome()
     for (const Core::Finding &note : m_record->notes()) {
         if (note.id.startsWith(u"action.safeState"))
             lines << windowAdvice(note.text, place);
+        else if (note.id.startsWith(u"restore."))
+            lines << Core::rendered(note.text) + u'.';
     }
     lines << m_aftermath.outages;
     if (!m_aftermath.stopped.isEmpty())

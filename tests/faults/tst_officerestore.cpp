@@ -123,7 +123,8 @@ private slots:
         QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
         const ActionResult result = FaultyConsole(office.cluster).runPlan(plan);
         QVERIFY2(result.outcome.kind == OutcomeKind::Done, qPrintable(result.text()));
-        QVERIFY2(result.text().contains(u"after its last replication"), qPrintable(result.text()));
+        QVERIFY2(result.text().contains(u"after their last replication"),
+                 qPrintable(result.text()));
         for (const auto &[name, volume] : office.lastWrites)
             QVERIFY2(office.isSaved(name), name.c_str());
         QCOMPARE(office.cluster.troubles(), QStringList());
@@ -170,6 +171,18 @@ private slots:
         QCOMPARE(giveUp.confirmation.kind, ConfirmationKind::TypeName);
         QCOMPARE(office.run(giveUp), QString());
         QCOMPARE(office.erasedVolumes(), QStringList{u"subvol-200-disk-0"_s});
+    }
+
+    void onlyVmsAreMovedBack()
+    {
+        FailedOffice office;
+        Verb verb = restoreNode1;
+        verb.moreGuests = {101, 200};
+        const ActionPlan plan = office.cluster.plan(verb);
+        QCOMPARE(plan.changes.guests.keys(), QList{101});
+        QCOMPARE(office.run(plan), QString());
+        QCOMPARE(office.cluster.state().hostOf(101), 1);
+        QCOMPARE(office.cluster.state().hostOf(200), 2);
     }
 
     void aJobThatTheAdministratorDisabledStaysSo()

@@ -138,14 +138,19 @@ ActionPlan withMovesBack(ActionPlan plan, const RestoreStack &stack, const Verb 
 QList<GuestView> guestsToMoveBack(RestoreDraft &draft)
 {
     QList<GuestView> guests;
+    QList<GuestView> containers;
     for (const int id : draft.verb.moreGuests) {
         const std::optional<GuestView> guest = guestWithId(id, draft.snapshot);
         if (!guest || !guest->highlyAvailable)
             draft.block("restore.guest",
                         Message::tr("Only a guest under HA can be moved back by this job"));
         else if (guest->hosts == QList{draft.peer})
-            guests << *guest;
+            (guest->isContainer ? containers : guests) << *guest;
     }
+    if (!containers.isEmpty())
+        draft.note("restore.containers",
+                   Message::tr("These containers stay on %1, because a move restarts them: %2",
+                               {draft.peer.text(), namesOf(containers)}));
     return guests;
 }
 

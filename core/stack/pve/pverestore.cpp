@@ -149,7 +149,7 @@ void addReplicaCopy(PlanDraft &draft)
         QList<GuestVolumes> guests;
         for (const GuestReplication &job : overwriting)
             guests << replicatedVolumesOf(job.guest, draft.snapshot);
-        draft.note("restore.saves",
+        draft.warn("restore.saves",
                    Message::tr("If these guests wrote on %1 after their last replication, a "
                                "read-only copy of their disks is saved there: %2",
                                {node.text(), listOf(guests, &GuestVolumes::name)}));

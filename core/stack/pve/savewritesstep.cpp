@@ -137,14 +137,10 @@ Expected<QList<LeftGuest>> findLeftWrites(Shell &shell, const NodeName &node, co
 {
     const SnapshotPtr now = shell.freshSnapshot();
     QList<LeftGuest> found;
+    QStringList erased;
     for (const GuestVolumes &guest : guests) {
         if (hasReplicatedTo(node, guest.guest, machineOf(*now, owner))) {
-            shell.reportFinding(
-                {.id = u"restore.erased"_s,
-                 .severity = Severity::Warning,
-                 .text = Message::tr("%1 was replicated to %2 before its newer writes could be "
-                                     "saved, so they are lost",
-                                     {guest.name, node.text()})});
+            erased << guest.name;
             continue;
         }
         const Expected<QList<LeftVolume>> volumes
@@ -159,6 +155,12 @@ Expected<QList<LeftGuest>> findLeftWrites(Shell &shell, const NodeName &node, co
             }))
             found << LeftGuest{guest.name, *volumes};
     }
+    if (!erased.isEmpty())
+        shell.reportFinding(
+            {.id = u"restore.erased"_s,
+             .severity = Severity::Warning,
+             .text = Message::tr("Replication has erased any newer writes of these guests: %1",
+                                 {erased.join(u", ")})});
     return found;
 }
 
@@ -200,19 +202,21 @@ Expected<void> saveLeftWrites(Shell &shell, const NodeName &node, const QList<Le
 {
     if (Expected<void> room = checkRoomForCopies(node, guests); !room)
         return room;
+    MessageList amounts;
     for (const LeftGuest &guest : guests) {
         for (const LeftVolume &volume : guest.volumes) {
             if (Expected<void> saved = saveVolume(shell, node, volume); !saved)
                 return saved;
         }
+        amounts << Message::tr("%1 (%2)", {guest.name, guest.written()});
+    }
+    if (!amounts.isEmpty())
         shell.reportFinding(
             {.id = u"restore.saved"_s,
              .severity = Severity::Note,
-             .text
-             = Message::tr("%1 wrote %2 on %3 after its last replication. A read-only copy of "
-                           "its disks is saved there",
-                           {guest.name, guest.written(), node.text()})});
-    }
+             .text = Message::tr("These guests wrote on %1 after their last replication, and a "
+                                 "read-only copy of their disks is saved there: %2",
+                                 {node.text(), amounts})});
     return {};
 }
 } // namespace
