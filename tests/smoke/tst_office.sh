@@ -63,7 +63,7 @@ scene_failure()
 
     behaviour "the node returns with its last writes saved, until they are discarded"
     act node restore node2
-    expect printed 'wrote on node2 after their last replication'
+    expect printed 'These guests wrote on node2'
     runs 204 node2
     expect passes ctl split-brain
     expect printed 'binome-saved/[0-9]+-vm-103-disk-0'
