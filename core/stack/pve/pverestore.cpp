@@ -272,6 +272,7 @@ ActionPlan planWritesDiscard(const Verb &verb, const ClusterSnapshot &snapshot)
         Message::tr("The writes that only these datasets on %1 hold will be lost for good: %2",
                     {saved.node.text(), saved.datasets().join(u", ")}));
     draft.requireTypedName(guest, /*reason=*/true);
+    draft.plan.needs = UserRole::Administrator;
     draft.add(discardWritesStep(saved));
     return draft.finishPlan();
 }

@@ -35,6 +35,10 @@ void checkJobState(PlanDraft &draft, const GuestReplication &job, const NodeName
     if (job.disabled) {
         draft.warn("replicate.disabled",
                    Message::tr("The job is paused, and will run on its schedule again"));
+        // A script that replicates every guest must not undo an administrator's pause.
+        draft.plan.needs = UserRole::Administrator;
+        if (draft.plan.confirmation.kind != ConfirmationKind::TypeName)
+            draft.requireTypedName(QString::number(job.guest));
         draft.add(resumeJobsStep(source, {job.id}));
     }
     const PveReplicationRuns *runs

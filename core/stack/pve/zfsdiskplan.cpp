@@ -226,6 +226,7 @@ ActionPlan completedDiskPlan(ActionPlan plan, const QString &pool,
         return plan;
     plan.confirmation = {ConfirmationKind::TypeName,
                          warnOfOverwrite(verb.node, job.disk.device, job.disk, plan), false};
+    plan.needs = UserRole::Administrator;
     plan.steps = diskReplacementSteps(job);
     return plan;
 }

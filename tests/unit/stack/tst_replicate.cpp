@@ -166,12 +166,14 @@ private slots:
         QVERIFY(checksOf(pair).startsWith("replicate.start"));
     }
 
-    void aPausedJobIsResumedWithAWarning()
+    void aPausedJobIsResumedOnlyWithATypedName()
     {
         ZfsPair disabled;
         disabled.pve.storage += "replication.cfg:\tdisable 1\n";
         const ActionPlan plan = planVerb(replicate101, disabled.snapshot());
         QVERIFY(checksOf(disabled).contains("replicate.disabled"));
+        QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
+        QCOMPARE(plan.needs, UserRole::Administrator); // so --yes is not enough
         QVERIFY(!plan.blocked() && plan.steps.front().info.preview.endsWith(u"pvesr enable 101-0"));
     }
 
