@@ -19,7 +19,7 @@ private slots:
         for (const QString &name : clusterNames) {
             const auto cluster = makeCluster(name, 1);
             QList<VerbKind> known = cluster->verbsWithoutRoutine().keys();
-            for (const Routine &routine : cluster->routines(2, 100)) {
+            for (const Routine &routine : cluster->routines(1, 100) + cluster->routines(2, 100)) {
                 for (const Verb &verb : routine.verbs)
                     known << verb.kind;
             }
