@@ -23150,6 +23150,14 @@
         <source>These guests wrote on %1 after their last replication, and a read-only copy of their disks is saved there: %2</source>
         <translation>Ces VM ont écrit sur %1 après leur dernière réplication, et une copie de leurs disques y est sauvegardée en lecture seule&#xa0;: %2</translation>
     </message>
+    <message>
+        <source>no node reports a paused replication job</source>
+        <translation>aucun nœud n’indique de tâche de réplication suspendue</translation>
+    </message>
+    <message>
+        <source>last reading of the pools on %1: %2</source>
+        <translation>dernier relevé des pools de %1&#xa0;: %2</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

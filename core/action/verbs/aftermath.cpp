@@ -156,8 +156,19 @@ Message describePausedJobs(const Verb &, const ClusterSnapshot &snapshot)
     QList<GuestReplication> jobs = replicationJobsOf(snapshot);
     jobs.removeIf([](const GuestReplication &job) { return !job.disabled; });
     return jobs.isEmpty()
-        ? Message()
+        ? Message::tr("no node reports a paused replication job")
         : Message::tr("paused replication jobs: %1", {listOf(jobs, &GuestReplication::id)});
+}
+
+Message describePools(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const ZfsPools *pools = freshFact(snapshot, verb.node, &Machine::zfsPools);
+    if (!pools)
+        return Message::tr("%1 has not reported its pools yet", {verb.node.text()});
+    const auto withHealth
+        = [](const ZfsPool &pool) { return QStringLiteral("%1 (%2)").arg(pool.name, pool.health); };
+    return Message::tr("last reading of the pools on %1: %2",
+                       {verb.node.text(), listOf(*pools, withHealth)});
 }
 
 Message describeFrozenState(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -308,8 +319,8 @@ QList<ResultDescriber> resultDescribersFor(VerbKind kind)
         return {describeGuestReplica};
     case Afterwards::NewerWrites:
         return {describePausedJobs};
-    case Afterwards::Pools: // they are read once a minute, so the snapshot predates the last step
-        return {};
+    case Afterwards::Pools:
+        return {describePools};
     case Afterwards::GuestAndFrozen:
         return {guest, describeFrozenState};
     case Afterwards::Versions:
@@ -344,6 +355,8 @@ Message resultOf(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     QList<Message> resultTexts;
     for (const ResultDescriber describeResult : resultDescribersFor(verb.kind)) {
+        if (describeResult == describePools) // read once a minute, so older than the last step
+            continue;
         const Message seen = describeResult(verb, snapshot);
         // An HA manager is not reported if it has no service, or after the last one has stopped. In
         // that case, the action checked its init script before it completed.
