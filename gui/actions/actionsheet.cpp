@@ -325,10 +325,8 @@ void ActionSheet::refreshOutcome()
     const ActionOffer *next = m_aftermath.next ? &*m_aftermath.next : nullptr;
     const AdvicePlace place{m_cluster, m_facts, outcome.kind != Core::OutcomeKind::Done, next};
     for (const Core::Finding &note : m_record->notes()) {
-        if (note.id.startsWith(u"action.safeState"))
+        if (note.id.startsWith(u"action.safeState") || note.id.startsWith(u"restore."))
             lines << windowAdvice(note.text, place);
-        else if (note.id.startsWith(u"restore."))
-            lines << Core::rendered(note.text) + u'.';
     }
     lines << m_aftermath.outages;
     if (!m_aftermath.stopped.isEmpty())
