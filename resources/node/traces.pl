@@ -130,7 +130,8 @@ sub read_file_events {
     while (length $queue) {
         my ($id, $mask, $name_size) = unpack 'i I x4 I', $queue;
         substr $queue, 0, $INOTIFY_HEADER_SIZE + $name_size, '';
-        ++$watch_events{$id};
+        # Pacemaker's tools set the mode of its log whenever an agent runs them. file_version() sees a real change.
+        ++$watch_events{$id} if $mask != $IN_ATTRIB;
         ++$process_events if $is_pid_watch{$id};
         next unless $mask & ($IN_IGNORED | $IN_Q_OVERFLOW);
         # A new file may get the inode of a deleted one, so every watch is renewed.
@@ -187,9 +188,10 @@ sub network_state {
     return $netlink ? "$link_events\n" : '';
 }
 
-# The number of inotify events or, without inotify, the size and modification time.
+# A file's attributes, with the number of inotify events or, without inotify, its size.
 sub file_version {
-    my ($path, $is_folder, $inode, $size, $modified) = @_;
+    my ($path, $is_folder, @status) = @_;
+    my ($inode, $mode, $owner, $group, $size, $modified) = @status[1, 2, 4, 5, 7, 9];
     my $watch = $watches{$path} //= { inode => 0, id => -1 };
     if ($inotify && $watch->{inode} != $inode) {
         my $mask = $is_folder ? $FOLDER_EVENTS : $FILE_EVENTS;
@@ -197,9 +199,10 @@ sub file_version {
         $watch->{id} = syscall $inotify_calls->{add_watch}, fileno $inotify, $path, $mask;
         $inotify_failed = 1 if $watch->{id} < 0 && $! != $ENOENT;
     }
-    return "$inode $size $modified" if $watch->{id} < 0;
+    return "$inode $mode $size $modified" if $watch->{id} < 0;
     my $events = ($watch_events{ $watch->{id} } // 0) + ($watch_events{$OVERFLOW_WATCH} // 0);
-    return "$inode watch $watch->{id} $events";
+    my $attributes = $is_folder ? '' : " $mode $owner $group $modified";
+    return "$inode watch $watch->{id} $events$attributes";
 }
 
 # pidfd_open exists since Linux 5.3. The simulated processes of the training cluster have no "task" folder.
@@ -238,11 +241,10 @@ sub folder_state {
 sub path_state {
     my ($path, $is_in_folder) = @_;
     return network_state() if $path eq $NETWORK_TRACE;
-    my ($inode, $size, $modified) = (stat $path)[1, 7, 9];
-    return '' unless defined $inode;
+    my @status = stat $path or return '';
     my $is_folder = -d _;
     return kernel_log_state($path) unless $is_folder || -f _;
-    my $state = "$path " . file_version($path, $is_folder, $inode, $size, $modified) . "\n";
+    my $state = "$path " . file_version($path, $is_folder, @status) . "\n";
     return $state . folder_state($path, $state) if $is_folder;
     my ($root) = $path =~ m{^(.*?)(?:/var)?/run/.*\.pid$} or return $state;
     $is_pid_watch{ $watches{$path}{id} } = 1;

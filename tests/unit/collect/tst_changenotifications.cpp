@@ -22,6 +22,7 @@ class TstChangeNotifications : public QObject
 private slots:
     void aProcessExitIsReported();
     void aLinkChangeIsReported();
+    void onlyARealChangeOfModeEndsTheCache();
     void completeTracesExtendTheCacheLifetime();
     void theCurrentLogIsPreferredToAnOutdatedOne();
 };
@@ -72,6 +73,27 @@ void TstChangeNotifications::aLinkChangeIsReported()
     QTRY_VERIFY(says("~0\n"));
     machine.closeWriteChannel();
     QVERIFY(machine.waitForFinished());
+}
+
+// Pacemaker's tools set the mode of its log whenever an agent runs them.
+void TstChangeNotifications::onlyARealChangeOfModeEndsTheCache()
+{
+    QTemporaryFile log;
+    QVERIFY(log.open() && log.write("x") == 1 && log.flush());
+    const QFile::Permissions mode = QFile::ReadOwner | QFile::WriteOwner;
+    QVERIFY(log.setPermissions(mode));
+    Probe one = uniqueProbe("one");
+    one.traces = {{log.fileName()}, 1h, {}};
+    Channel channel({one, probe("other", "echo")});
+    QVERIFY(channel.ready());
+    QVERIFY(channel.becomesCached(0));
+
+    QVERIFY(log.setPermissions(mode));
+    channel.isCached(1); // the reader takes the kernel's events after each command
+    QVERIFY(channel.isCached(0));
+    QCOMPARE(channel.moves, 0);
+    QVERIFY(log.setPermissions(mode | QFile::ReadGroup));
+    QVERIFY(QTest::qWaitFor([&] { return !channel.isCached(0); }, 20'000));
 }
 
 void TstChangeNotifications::completeTracesExtendTheCacheLifetime()
