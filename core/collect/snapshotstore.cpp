@@ -7,6 +7,17 @@
 
 namespace Core
 {
+namespace
+{
+// Short outputs, such as counters, change at every poll and are rarely quoted. A long one is masked
+// when it is stored, so that the window does not repeat that work.
+bool isMaskedWhenRead(const ProbeResult &result)
+{
+    constexpr qsizetype longestOutput = 4096;
+    return result.output.size() + result.errors.size() <= longestOutput;
+}
+} // namespace
+
 SnapshotStore::SnapshotStore(const Clock &clock, QObject *parent)
     : QObject(parent), m_clock(clock),
       m_current(std::make_shared<const ClusterSnapshot>(withDetectedStack({})))
@@ -15,7 +26,8 @@ SnapshotStore::SnapshotStore(const Clock &clock, QObject *parent)
 
 ProbeResult SnapshotStore::evidence(const NodeName &machine, const ProbeId &probe) const
 {
-    return m_evidence.value({machine, probe});
+    const ProbeResult result = m_evidence.value({machine, probe});
+    return isMaskedWhenRead(result) ? withoutSecrets(result) : result;
 }
 
 std::optional<LastSeen> SnapshotStore::lastSeen(const NodeName &machine, const ProbeId &probe) const
@@ -81,7 +93,8 @@ void SnapshotStore::apply(const QList<Patch> &patches)
 
 void SnapshotStore::setEvidence(const ProbeResult &result, const LastSeen &seen)
 {
-    m_evidence.insert({result.machine, result.probe}, withoutSecrets(result));
+    m_evidence.insert({result.machine, result.probe},
+                      isMaskedWhenRead(result) ? result : withoutSecrets(result));
     updateLastSeen(result.machine, result.probe, seen);
 }
 

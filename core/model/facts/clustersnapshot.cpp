@@ -8,31 +8,61 @@ namespace Core
 {
 namespace
 {
-Machine withoutCounters(Machine machine)
+Observed<Uptime> withoutCounters(Observed<Uptime> uptime)
 {
-    machine.uptime.value.reset();
-    if (machine.corosyncLinkStats.value) {
-        machine.corosyncLinkStats.value->at = {};
-        for (LinkStats &link : machine.corosyncLinkStats.value->links)
+    uptime.value.reset();
+    return uptime;
+}
+
+Observed<CorosyncLinkStats> withoutCounters(Observed<CorosyncLinkStats> stats)
+{
+    if (stats.value) {
+        stats.value->at = {};
+        for (LinkStats &link : stats.value->links)
             link.latency.reset();
     }
-    if (machine.interfaces.value) {
-        for (NetInterface &interface : *machine.interfaces.value)
+    return stats;
+}
+
+Observed<NetInterfaces> withoutCounters(Observed<NetInterfaces> interfaces)
+{
+    if (interfaces.value) {
+        for (NetInterface &interface : *interfaces.value)
             interface.rxBytes = interface.txBytes = 0;
     }
-    if (machine.drbd.value) {
-        for (DrbdResource &resource : machine.drbd.value->resources) {
+    return interfaces;
+}
+
+Observed<DrbdStatus> withoutCounters(Observed<DrbdStatus> drbd)
+{
+    if (drbd.value) {
+        for (DrbdResource &resource : drbd.value->resources) {
             const auto outOfSync = resource.counters.outOfSync;
             resource.counters = {};
             resource.counters.outOfSync = outOfSync;
         }
     }
-    return machine;
+    return drbd;
 }
 
+template <typename T> void takeIfOnlyCountersDiffer(Observed<T> &fact, const Observed<T> &other)
+{
+    if (fact != other && withoutCounters(fact) == withoutCounters(other))
+        fact = other;
+}
+
+// Runs after every poll, and a machine is large, so only one of them is copied.
 bool sameStates(const Machine &a, const Machine &b)
 {
-    return a == b || withoutCounters(a) == withoutCounters(b);
+    if (a.uptime == b.uptime && a.corosyncLinkStats == b.corosyncLinkStats
+        && a.interfaces == b.interfaces && a.drbd == b.drbd)
+        return a == b;
+    Machine updated = a;
+    takeIfOnlyCountersDiffer(updated.uptime, b.uptime);
+    takeIfOnlyCountersDiffer(updated.corosyncLinkStats, b.corosyncLinkStats);
+    takeIfOnlyCountersDiffer(updated.interfaces, b.interfaces);
+    takeIfOnlyCountersDiffer(updated.drbd, b.drbd);
+    return updated == b;
 }
 } // namespace
 

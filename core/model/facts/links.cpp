@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/facts/links.h"
 
+#include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/quorumnode.h"
 
@@ -18,7 +19,9 @@ LinkEnd linkEndWithAddress(const Machine &machine, const QStringList &addresses)
 {
     LinkEnd end;
     end.address = addresses.value(0);
-    for (const NetInterface &interface : machine.interfaces.value.value_or(NetInterfaces())) {
+    // Constant, because a loop over a temporary list would copy its elements.
+    const NetInterfaces interfaces = machine.interfaces.value.value_or(NetInterfaces());
+    for (const NetInterface &interface : interfaces) {
         for (const QString &address : addresses) {
             if (!interface.addresses.contains(address))
                 continue;
@@ -40,7 +43,8 @@ template <typename T> Observed<LinkEnd> observedLinkEnd(LinkEnd end, const Obser
 Observed<LinkEnd> clusterEnd(const Machine &machine, const NodeName &peer)
 {
     LinkEnd end = linkEndWithAddress(machine, clusterAddresses(machine));
-    for (const Member &member : machine.members.value.value_or(Members())) {
+    const Members members = machine.members.value.value_or(Members());
+    for (const Member &member : members) {
         if (member.name == peer)
             end.up = member.state == MemberState::Member;
     }
@@ -60,7 +64,8 @@ using Addresses = QHash<int, QString>; // the local address of the replication l
 Addresses replicationAddresses(const Machine &machine)
 {
     Addresses addresses;
-    for (const DrbdName &name : machine.drbdNames.value.value_or(DrbdNames()))
+    const DrbdNames names = machine.drbdNames.value.value_or(DrbdNames());
+    for (const DrbdName &name : names)
         addresses.insert(name.minor, name.address);
     return addresses;
 }
@@ -146,7 +151,7 @@ QList<Link> linksOf(const ClusterSnapshot &snapshot)
     QList<Link> links;
     const QList<NodeName> nodes = nodesOf(snapshot);
     if (nodes.size() == 2)
-        links << clusterLink(snapshot.machines[nodes[0]], snapshot.machines[nodes[1]]);
+        links << clusterLink(machineOf(snapshot, nodes[0]), machineOf(snapshot, nodes[1]));
     links << replicationLinks(snapshot);
     for (const Machine &machine : snapshot.machines)
         links << ipmiLinks(machine);
@@ -155,8 +160,9 @@ QList<Link> linksOf(const ClusterSnapshot &snapshot)
         if (server.kind != MachineKind::QuorumServer)
             continue;
         for (const NodeName &node : nodes) {
-            if (hasVote || snapshot.machines[node].iscsiSessions.value)
-                links << quorumServerLink(snapshot.machines[node], server.name, snapshot);
+            const Machine &machine = machineOf(snapshot, node);
+            if (hasVote || machine.iscsiSessions.value)
+                links << quorumServerLink(machine, server.name, snapshot);
         }
     }
     return links;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/facts/patch.h"
 
+#include "core/model/facts/freshfacts.h"
 #include "core/model/facts/links.h"
 #include "core/model/facts/pacemakerdependencies.h"
 
@@ -132,7 +133,8 @@ QHash<int, Volume> volumesOf(const Machine &machine, const Machine &peer)
     QHash<int, Volume> volumes;
     QHash<ResourceName, int> next;
     const Machine &reportedValue = machine.drbdNames.value ? machine : peer;
-    for (const DrbdName &name : reportedValue.drbdNames.value.value_or(DrbdNames()))
+    const DrbdNames names = reportedValue.drbdNames.value.value_or(DrbdNames());
+    for (const DrbdName &name : names)
         volumes.insert(name.minor, {name.name, next[name.name]++});
     return volumes;
 }
@@ -161,8 +163,7 @@ void assignAllResourceNames(ClusterSnapshot &snapshot)
 {
     for (Machine &machine : snapshot.machines) {
         if (machine.drbd.value)
-            assignResourceNames(
-                machine, std::as_const(snapshot.machines).value(peerOf(snapshot, machine.name)));
+            assignResourceNames(machine, machineOf(snapshot, peerOf(snapshot, machine.name)));
     }
 }
 

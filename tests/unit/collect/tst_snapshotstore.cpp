@@ -39,6 +39,7 @@ private slots:
     void currentIsNeverNull();
     void everyChangeIsPublishedWithItsEvents();
     void equalFactsPublishNothing();
+    void countersDoNotHideAChangeOfState();
     void unknownMachineChangesNothing();
     void anErrorKeepsTheLastValue();
     void publishedSnapshotsDoNotChange();
@@ -99,6 +100,23 @@ void TstSnapshotStore::equalFactsPublishNothing()
     QCOMPARE(m_published.size(), 1);
 }
 
+void TstSnapshotStore::countersDoNotHideAChangeOfState()
+{
+    const auto poll = [this](quint64 written, DiskState disk) {
+        DrbdStatus status;
+        DrbdResource &resource = status.resources.emplaceBack();
+        resource.disk = disk;
+        resource.counters.dw = written;
+        m_store->apply({{node1, Observer(node1), {Observed<DrbdStatus>{status, {}, {}}}}});
+        return m_store->current();
+    };
+    const SnapshotPtr first = poll(1, DiskState::UpToDate);
+    QVERIFY(equalIgnoringCounters(*first, *poll(2, DiskState::UpToDate)));
+    QVERIFY(!equalIgnoringCounters(*first, *poll(3, DiskState::Diskless)));
+    m_store->apply({{node1, Observer(node1), {ProvidersFact{{u"lvm"_s}}}}});
+    QVERIFY(!equalIgnoringCounters(*first, *poll(4, DiskState::UpToDate)));
+}
+
 void TstSnapshotStore::unknownMachineChangesNothing()
 {
     Patch patch = uptime(5s);
@@ -131,6 +149,7 @@ void TstSnapshotStore::evidenceHoldsNoSecret_data()
     QTest::newRow("cluster.conf") << QByteArray("<fencedevice login=\"op\" passwd=\"hunter2\"/>");
     QTest::newRow("drbd") << QByteArray("net { shared-secret \"hunter2\"; }");
     QTest::newRow("ipmitool") << QByteArray("ipmitool -I lanplus -U op -P hunter2 power status");
+    QTest::newRow("long") << QByteArray("<a/>\n").repeated(2000).append("<b passwd=\"hunter2\"/>");
 }
 
 void TstSnapshotStore::evidenceHoldsNoSecret()
