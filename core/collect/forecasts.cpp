@@ -23,6 +23,16 @@ std::optional<Rate> minimumResyncRate(const Machine &machine, const DrbdResource
     const DrbdResourceConfig *resource = config ? resourceNamed(*config, side.name) : nullptr;
     return resource ? minimumRate(*resource) : std::nullopt;
 }
+
+bool reportsResync(const Machine &machine)
+{
+    const auto isRunning = [](const DrbdResource &resource) {
+        return std::ranges::any_of(resource.peers, [](const DrbdPeer &peer) {
+            return peer.sync || isSyncing(peer.connection);
+        });
+    };
+    return machine.drbd.value && std::ranges::any_of(machine.drbd.value->resources, isRunning);
+}
 } // namespace
 
 struct Forecasts::ResyncObservation {
@@ -67,7 +77,7 @@ Forecasts::readResyncState(const ReplicationView &view, const ClusterSnapshot &s
 {
     std::optional<ResyncObservation> found;
     for (auto side = view.sides.cbegin(); side != view.sides.cend(); ++side) {
-        const Machine machine = snapshot.machines.value(side.key());
+        const Machine &machine = machineOf(snapshot, side.key());
         const auto age = m_store.age(machine.drbd.evidence);
         if (!freshFact(machine, machine.drbd) || !age || *age > maxResyncResultAge)
             continue;
@@ -98,6 +108,8 @@ void Forecasts::sample()
         return;
     m_last = now;
     const SnapshotPtr snapshot = m_store.current();
+    if (m_runs.isEmpty() && std::ranges::none_of(snapshot->machines, reportsResync))
+        return;
     const QList<ReplicationView> views = replicationOf(*snapshot);
     m_runs.removeIf([&views](const auto &run) {
         return std::none_of(views.begin(), views.end(),
