@@ -4,6 +4,8 @@
 
 #include <QTimer>
 
+#include <algorithm>
+
 namespace Core
 {
 using namespace std::chrono_literals;
@@ -275,10 +277,11 @@ void ProbeSchedule::startExtraStream()
 QList<int> ProbeSchedule::probesAwaitingFirstRun() const
 {
     QList<int> indexes;
-    for (int i = 0; i < m_due.size(); ++i) {
-        if (m_neverRun.contains(i) && !isProbeBlocked(i))
+    for (const int i : m_neverRun) {
+        if (!isProbeBlocked(i))
             indexes << i;
     }
+    std::ranges::sort(indexes);
     return indexes;
 }
 
@@ -375,11 +378,16 @@ void ProbeSchedule::handleProbeResult(int index, const ProbeResult &result, bool
     if (probe.pauseAfter && m_due.at(index) > now) // unless another run was requested meanwhile
         m_due[index] = std::max(m_due.at(index), now + probe.pauseAfter(result));
     emit answered(probe, result, same);
+    bool hasWork = !m_extraStreams.empty();
+    for (int i = 0; !hasWork && m_stream->idle() && i < m_due.size(); ++i)
+        hasWork = m_due.at(i) <= m_restUntil + probeBatchWindow && !isProbeBlocked(i);
+    if (!hasWork)
+        return;
     // Queued, since the stream may still be emitting signals. Probes that became due meanwhile, as
     // followers or through a change, do not wait for the next tick.
     if (!m_neverRun.isEmpty() || !m_extraStreams.empty())
         QMetaObject::invokeMethod(this, &ProbeSchedule::tick, Qt::QueuedConnection);
-    else if (m_stream->idle())
+    else
         tickAfterPause();
 }
 } // namespace Core

@@ -120,9 +120,10 @@ Session::Session(ClusterProfile profile, SharedSecrets secretCache)
     connect(&m_prompts, &LoginPrompts::hostKeyAsked, this, &Session::hostKeyAsked);
     connect(&m_prompts, &LoginPrompts::secretAsked, this, &Session::secretAsked);
     connect(&m_store, &SnapshotStore::published, this, [this](const SnapshotPtr &snapshot) {
-        if (m_collector.settled())
+        const bool isSettled = m_collector.settled();
+        if (isSettled)
             m_actions.checkUnfinishedActions(*snapshot);
-        m_bmcLogins.follow(*snapshot, m_collector.settled());
+        m_bmcLogins.follow(*snapshot, isSettled);
     });
 }
 
