@@ -14,14 +14,6 @@ for unit in watchdog-mux pve-ha-crm pve-ha-lrm pvescheduler binome-setup; do
   ! systemctl --quiet is-active $unit || fact active $unit
 done
 holds ha-maintenance grep -F "\"$self\":\"maintenance\"" /etc/pve/ha/manager_status
-# The name and nodes of each HA group or rule that moves guests back to a preferred node.
-for file in /etc/pve/ha/groups.cfg /etc/pve/ha/rules.cfg; do
-  awk 'function flush() { if (nodes != "" && !off) print "ha-preference", name nodes; nodes = ""; off = 0 }
-    /^[a-z-]+:/ { flush(); name = $2 }
-    $1 == "nodes" { $1 = ""; nodes = $0 }
-    ($1 == "nofailback" || $1 == "disable") && $2 != "0" { off = 1 }
-    END { flush() }' "$file"
-done
 fact watchdog "$(cat /sys/class/watchdog/watchdog0/identity)"
 holds watchdog-noboot grep -rE '^ *options +softdog .*soft_noboot=[^0]' /etc/modprobe.d
 [ -z "$ownReplication" ] ||

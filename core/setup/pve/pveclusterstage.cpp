@@ -81,24 +81,6 @@ void checkClusterCreator(const SetupState &state, const NodeName &founder, Stage
                                  {founder.text()}));
 }
 
-void checkJoiningNode(const SetupState &state, const NodeName &node, StageReport &report)
-{
-    const MachineSurvey &survey = state.of(node);
-    if (!survey.corosyncConf.isEmpty())
-        blockOtherCluster(state, node, report);
-    else if (survey.has("guest"))
-        report.block(
-            "setup.pve.guests",
-            Message::tr("%1 has guests (%2), and a node loses its guest configurations "
-                        "when it joins. Back them up and remove them first.",
-                        {node.text(), listOf(pveGuestsIn(survey), &PveSetupGuest::idText)}));
-    else if (survey.has("authkey"))
-        report.block("setup.pve.authkey",
-                     Message::tr("%1 has a corosync key from an earlier cluster. Remove "
-                                 "/etc/corosync/authkey there.",
-                                 {node.text()}));
-}
-
 StageReport pveClusterReport(const SetupState &state)
 {
     StageReport report;
@@ -116,8 +98,6 @@ StageReport pveClusterReport(const SetupState &state)
     if (!state.isConfigured(founder) || !state.isConfigured(joining)) {
         checkClusterCreator(state, founder, report);
         checkJoiningNode(state, joining, report);
-        if (state.of(founder).has("ha-resources") && !report.isBlocked())
-            checkNoFailbackOnJoin(state, joining, report);
     } else if (!state.isPairUp() && !report.isBlocked()) {
         report.block("setup.pve.offline",
                      Message::tr("The cluster exists, but a node is offline. Check “systemctl "
@@ -166,6 +146,24 @@ StageConfirmations pveJoinConfirmations(const SetupState &state)
     return {{joining.text()}};
 }
 } // namespace
+
+void checkJoiningNode(const SetupState &state, const NodeName &node, StageReport &report)
+{
+    const MachineSurvey &survey = state.of(node);
+    if (!survey.corosyncConf.isEmpty())
+        blockOtherCluster(state, node, report);
+    else if (survey.has("guest"))
+        report.block(
+            "setup.pve.guests",
+            Message::tr("%1 has guests (%2), and a node loses its guest configurations "
+                        "when it joins. Back them up and remove them first.",
+                        {node.text(), listOf(pveGuestsIn(survey), &PveSetupGuest::idText)}));
+    else if (survey.has("authkey"))
+        report.block("setup.pve.authkey",
+                     Message::tr("%1 has a corosync key from an earlier cluster. Remove "
+                                 "/etc/corosync/authkey there.",
+                                 {node.text()}));
+}
 
 Stage pveClusterStage()
 {

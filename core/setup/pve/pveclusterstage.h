@@ -9,4 +9,6 @@ namespace Core
 // Creates the cluster with pvecm and joins the other node, or adds the second link to a running
 // cluster. There is no undo, because a node leaves a cluster only by a reinstallation.
 Stage pveClusterStage();
+// Blocks unless pvecm would accept the node, and it has nothing to lose by joining.
+void checkJoiningNode(const SetupState &state, const NodeName &node, StageReport &report);
 } // namespace Core

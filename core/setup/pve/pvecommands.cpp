@@ -62,6 +62,15 @@ Step pveRecordStep(const SetupSpec &spec, const QString &name, const QString &va
                                 Message::tr("%1 was not written. Check the quorum.", {path})}});
 }
 
+Step pveRecordOnStep(const Message &title, const NodeName &node, const QString &name,
+                     const QString &value)
+{
+    const QString path = recordFolder + name;
+    return stepWithStateTests({.title = title}, {{node, pveRecordCommand(name, value)}},
+                              {{node, commandLine({u"test"_s, u"-s"_s, path}),
+                                Message::tr("%1 was not written. Check the quorum.", {path})}});
+}
+
 Step pveDeleteRecordsStep(const SetupSpec &spec, const QStringList &names)
 {
     QStringList paths;

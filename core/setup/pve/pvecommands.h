@@ -16,6 +16,9 @@ Step transientUnitStep(StepInfo info, const MachineCommand &command, const QList
 Command pveRecordCommand(const QString &name, const QString &value);
 // Writes on the first node and verifies on the second.
 Step pveRecordStep(const SetupSpec &spec, const QString &name, const QString &value);
+// For a cluster that the other node has not joined yet.
+Step pveRecordOnStep(const Message &title, const NodeName &node, const QString &name,
+                     const QString &value);
 Step pveDeleteRecordsStep(const SetupSpec &spec, const QStringList &names);
 
 // Copies the steps, findings and predictions from the regular plan for this action.

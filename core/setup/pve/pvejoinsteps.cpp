@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve/pvejoinsteps.h"
 
+#include "core/clusterconf/corosyncfacts.h"
 #include "core/clusterconf/corosyncrecipes.h"
 #include "core/setup/pve/maintenancejoin.h"
 #include "core/setup/pve/pvecommands.h"
@@ -33,6 +34,20 @@ QStringList linkOptions(const SetupNode &node, bool withSecondLink)
     QStringList args{u"--link0"_s, node.clusterAddress};
     if (withSecondLink)
         args << u"--link1"_s << node.replicationAddress;
+    return args;
+}
+
+// pvecm overwrites the entry of a known node, so a reinstalled one passes its old addresses.
+QStringList listedLinkOptions(const QByteArray &corosyncConf, const NodeName &node)
+{
+    const CorosyncText conf(QString::fromUtf8(corosyncConf));
+    QStringList args;
+    for (const NodelistEntry &entry : nodelistOf(conf)) {
+        if (entry.name != node.text())
+            continue;
+        for (const int link : entry.links.keys())
+            args << u"--link%1"_s.arg(link) << entry.address(link);
+    }
     return args;
 }
 
@@ -106,11 +121,10 @@ Step exchangeKeysStep(const SetupNode &founder, const NodeName &joining)
         [logsIn](Shell &shell) { return awaitTests(shell, {logsIn}, 10s); }};
 }
 
-Step joinStep(const SetupNode &founder, const SetupNode &joining, bool withSecondLink)
+Step joinStep(const SetupNode &founder, const SetupNode &joining, const QStringList &links)
 {
     const QStringList args
-        = QStringList{u"pvecm"_s, u"add"_s, founder.clusterAddress, u"--use_ssh"_s, u"1"_s}
-        + linkOptions(joining, withSecondLink);
+        = QStringList{u"pvecm"_s, u"add"_s, founder.clusterAddress, u"--use_ssh"_s, u"1"_s} + links;
     const Command joined = visibleScript(joinedScript, {joining.name.text()});
     const Message apart = Message::tr("%1 has not joined the cluster.", {joining.name.text()});
     return transientUnitStep({.title = Message::tr("Join %1 to the cluster", {joining.name.text()}),
@@ -129,16 +143,25 @@ std::vector<Step> pveJoinSteps(const SetupState &state, const NodeName &founder)
     std::vector<Step> steps;
     if (exists && !survey.has("pmxcfs-online"))
         steps.push_back(regainQuorumStep(founder));
+    const SetupNode &joining = spec.peerOf(founder);
+    SetupNode target = spec.node(founder);
+    QStringList links = listedLinkOptions(survey.corosyncConf, joining.name);
+    if (links.isEmpty()) {
+        // A node must join with the links that the cluster has. A missing one is added afterwards.
+        links = linkOptions(joining,
+                            exists ? corosyncLinkNumbers(survey.corosyncConf).size() > 1
+                                   : spec.hasReplicationLink());
+    } else if (survey.has("own-address")) {
+        // The profile of an existing cluster may have an address that only the workstation uses.
+        target.clusterAddress = survey.value("own-address");
+    }
     // This step may fail because of a firewall, so it runs before the first irreversible change.
-    steps.push_back(exchangeKeysStep(spec.node(founder), spec.peerOf(founder).name));
+    steps.push_back(exchangeKeysStep(target, joining.name));
     if (!exists)
-        steps.push_back(pvecmCreateStep(spec, spec.node(founder)));
+        steps.push_back(pvecmCreateStep(spec, target));
     if (survey.has("ha-resources"))
-        steps.push_back(recordPendingMaintenanceStep(founder, spec.peerOf(founder).name));
-    // A node must join with the links that the cluster has. A missing one is added afterwards.
-    const bool hasSecondLink
-        = exists ? corosyncLinkNumbers(survey.corosyncConf).size() > 1 : spec.hasReplicationLink();
-    steps.push_back(joinStep(spec.node(founder), spec.peerOf(founder), hasSecondLink));
+        append(steps, holdBeforeJoinSteps(founder, joining.name));
+    steps.push_back(joinStep(target, joining, links));
     return steps;
 }
 } // namespace Core

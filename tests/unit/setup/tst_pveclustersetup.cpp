@@ -167,15 +167,12 @@ private slots:
         QCOMPARE(findings(pair.plan("cluster"), Severity::Warning), "setup.cluster.standby");
     }
 
-    void aJoinThatWouldAttractGuestsIsRefused()
+    void failbackIsPausedUntilTheNodeIsInMaintenance()
     {
-        const auto blockersWith = [](const char *rule) {
-            return findings(
-                withSecondNodeReinstalled().fact(pve1, "ha-preference", rule).plan("cluster"));
-        };
-        QCOMPARE(blockersWith("a pve2"), "setup.pve.failback");
-        QCOMPARE(blockersWith("a pve1,pve2:1"), "setup.pve.failback");
-        QCOMPARE(blockersWith("a pve1:2,pve2:2\nb pve1"), "");
+        const QByteArray text = commands(withSecondNodeReinstalled().plan("cluster"));
+        const qsizetype join = text.indexOf("pvecm add");
+        QVERIFY(join > 0 && text.first(join).contains("--failback 0"));
+        QVERIFY(text.mid(text.indexOf("node-maintenance")).contains("--delete failback"));
     }
 
     void aNodeOfAnotherClusterIsRefused()

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/base/nodescript.h"
 #include "core/setup/pmxcfsfile.h"
 #include "core/setup/pve/maintenancejoin.h"
 #include "core/setup/pve/pvejoinsteps.h"
 #include "core/setup/pve/pvesurvey.h"
 #include "core/setup/pve/replicationsteps.h"
+#include "core/stack/pve/joinhold.h"
 #include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
@@ -159,20 +159,35 @@ private slots:
         QVERIFY(survey().contains("guest-needs-failed yes"));
     }
 
-    void theSurveyListsTheRulesThatMoveGuestsBack()
+    void failbackIsResumedOnlyWhereItWasPaused()
     {
         FolderNodes nodes;
-        nodes.write(pve1, "/etc/pve/ha/groups.cfg",
-                    "group: a\n\tnodes pve2\n\tnofailback 1\n\ngroup: b\n\tnodes "
-                    "pve2:2,pve1\n\tnofailback 0\n");
-        nodes.write(
-            pve1, "/etc/pve/ha/rules.cfg",
-            "node-affinity: c\n\tdisable\n\tnodes pve2\n\nnode-affinity: d\n\tnodes pve2\n");
-        nodes.tool("getent", {});
-        const QString script
-            = u"fact() { :; }; holds() { :; }\n"_s + nodeScript(u"survey-pve-node.sh"_s);
-        QCOMPARE(nodes.run(pve1, scriptCommand(script))->out,
-                 "ha-preference b pve2:2,pve1\nha-preference d pve2\n");
+        const QByteArray groups
+            = "group: a\n\tnodes pve2\n\tnofailback 1\n\ngroup: b\n\tnodes pve2\n";
+        const QByteArray resources = "vm: 100\n\nvm: 101\n\tfailback 0\n\nct: 102\n\nvm: 103\n";
+        nodes.write(pve1, "/etc/pve/.members", {});
+        nodes.write(pve1, "/etc/pve/ha/groups.cfg", groups);
+        nodes.write(pve1, "/etc/pve/ha/resources.cfg", resources);
+        nodes.write(pve1, "/etc/pve/ha/rules.cfg",
+                    "node-affinity: c\n\tresources vm:100,vm:101\n\tnodes pve2\n\n"
+                    "resource-affinity: d\n\tresources vm:100,ct:102\n");
+        const Step pause = pauseFailbackStep(pve1, pve2);
+        nodes.tool("ha-manager", {});
+        QVERIFY(nodes.outcomeOf(pause) != "done");
+
+        nodes.tool("ha-manager", R"sh(cd "$ROOT"/etc/pve/ha
+case $1 in groupset) head="group: $2" ;; *) head="${2%:*}: ${2#*:}" ;; esac
+case $3 in
+--delete) sed -i "/^$head\$/ { n; /$4/d }" groups.cfg resources.cfg ;;
+*) sed -i "s/^$head\$/&\n\t${3#--} $4/" groups.cfg resources.cfg ;;
+esac)sh");
+        QCOMPARE(nodes.outcomeOf(pause), "done");
+        QCOMPARE(nodes.outcomeOf(pause), "done");
+        QCOMPARE(nodes.read(pve1, "/etc/pve/ha/resources.cfg").count("failback 0"), 3);
+        QCOMPARE(nodes.outcomeOf(resumeFailbackStep(pve1)), "done");
+        QCOMPARE(nodes.read(pve1, "/etc/pve/ha/groups.cfg"), groups);
+        QCOMPARE(nodes.read(pve1, "/etc/pve/ha/resources.cfg"), resources);
+        QCOMPARE(nodes.read(pve1, "/etc/pve/binome/paused-failback"), "");
     }
 
     void maintenanceIsRequestedOnlyForAnOnlineNode()

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/joinhold.h"
+
+#include "core/action/steps/testedstep.h"
+#include "core/base/nodescript.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// A request from before the reinstallation may still be in effect.
+constexpr auto acceptsMaintenanceScript
+    = R"(grep -F -e "\"$1\":\"online\"" -e "\"$1\":{\"maintenance\":1" /etc/pve/ha/manager_status)";
+constexpr auto isInMaintenanceScript
+    = R"(grep -F "\"$1\":\"maintenance\"" /etc/pve/ha/manager_status)";
+
+Step switchFailbackStep(StepInfo info, const NodeName &by, const QString &mode)
+{
+    Command command = scriptCommand(nodeScript(u"pve-failback.sh"_s), {mode});
+    command.shownAs = info.preview;
+    info.preview = previewOn(by, command);
+    info.timeout = 15min; // each resource takes a call of ha-manager
+    command.timeout = info.timeout;
+    return selfVerifyingStep(std::move(info), [by, command](Shell &shell) {
+        return runExpectingSuccess(shell, by, command);
+    });
+}
+} // namespace
+
+Step pauseFailbackStep(const NodeName &by, const NodeName &joining)
+{
+    return switchFailbackStep(
+        {.title = Message::tr("Pause failback, so that HA moves no guest to %1", {joining.text()}),
+         .preview = u"ha-manager set RESOURCE --failback 0; ha-manager groupset GROUP --nofailback 1"_s,
+         .leftOnCancel = Message::tr("Failback stays paused")},
+        by, u"pause"_s);
+}
+
+Step maintenanceAfterJoinStep(const NodeName &by, const NodeName &joining)
+{
+    const QString &name = joining.text();
+    const Message inService
+        = Message::tr("%1 has not entered maintenance, so HA may move guests to it. Check "
+                      "“ha-manager status”, then try again.",
+                      {name});
+    Step step = stepWithStateTests(
+        {.title = Message::tr("Hold %1, so that it takes no guest", {name}), .timeout = 5min},
+        {{by,
+          commandLine(
+              {u"ha-manager"_s, u"crm-command"_s, u"node-maintenance"_s, u"enable"_s, name})}},
+        {{by, visibleScript(isInMaintenanceScript, {name}), inService}});
+    const StateTest accepts{by, visibleScript(acceptsMaintenanceScript, {name}), inService};
+    step.execute = [accepts, request = step.execute](Shell &shell) {
+        return awaitTests(shell, {accepts}, 3min).and_then([&] { return request(shell); });
+    };
+    return step;
+}
+
+Step resumeFailbackStep(const NodeName &by)
+{
+    return switchFailbackStep(
+        {.title = Message::tr("Resume failback"),
+         .preview = u"ha-manager set RESOURCE --delete failback; ha-manager groupset GROUP --delete nofailback"_s},
+        by, u"resume"_s);
+}
+} // namespace Core
