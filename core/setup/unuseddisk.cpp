@@ -44,7 +44,12 @@ SurveyedDisk surveyedDisk(const MachineSurvey &survey)
 
 void listDisks(const SetupState &state, StageReport &report)
 {
-    for (const NodeName &node : state.spec.nodeNames()) {
+    listDisks(state, state.spec.nodeNames(), report);
+}
+
+void listDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report)
+{
+    for (const NodeName &node : nodes) {
         if (state.of(node).has("disk-probed"))
             continue;
         MessageList disks;

@@ -12,6 +12,7 @@ SurveyedDisk surveyedDisk(const MachineSurvey &survey);
 
 // Lists the disks of both nodes, for a stage whose disk has not been chosen yet.
 void listDisks(const SetupState &state, StageReport &report);
+void listDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report);
 // Reports what was found on the disks of these nodes. Blocks unless each one is unused.
 void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report);
 void checkUnusedDisk(const NodeName &node, const QString &device, const SurveyedDisk &disk,

@@ -107,7 +107,9 @@ Expected<void> moveBackIfLive(Shell &shell, const RestoreStack &stack, const Gue
 
 bool canRebuildNodes(const ClusterSnapshot &snapshot)
 {
-    return usesResourceTerms(snapshot);
+    // Setup handles neither cman nor a third node.
+    const bool isPair = snapshot.configuration && snapshot.configuration->nodes.size() == 2;
+    return usesResourceTerms(snapshot) || (isPair && !kindOf(snapshot).hasFenceDomain());
 }
 
 Message newSystemObstacle(const NodeName &node, const ClusterSnapshot &snapshot)

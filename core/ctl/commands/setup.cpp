@@ -138,6 +138,10 @@ struct SetupCall {
                 return checked.error();
             const QList<StageStatus> &stages = checked->stages;
             const auto next = std::ranges::find_if_not(stages, isDoneOrSkipped);
+            // A repair that has run has nothing left to check, which is not worth a line.
+            if (previous && !stage.isEmpty() && stages.first().stage->isRepair
+                && stages.first().report.state == StageState::Skipped)
+                return Done;
             if (next == stages.end() || next->report.state == StageState::Unknown
                 || next->report.summary == previous)
                 return report(stages);
@@ -320,10 +324,9 @@ Subcommand setupSubcommand()
             QList<Option>{validateOption}}},
         .options = withActionOptions({pduPasswordOption, quorumServerOption, newDiskOption,
                                       diskSizeOption, hostKeyOption, validateOption}),
-        .notes
-        = QT_TRANSLATE_NOOP("Core",
-                            "To replace a Debian node, install it with the same name and address, "
-                            "then run binomectl node CLUSTER restore NODE."),
+        .notes = QT_TRANSLATE_NOOP("Core",
+                                   "To replace a node, install it with the same name and address, "
+                                   "then run binomectl node CLUSTER restore NODE."),
         .example = "setup pair.json apply --bmc-password-file bmc.txt",
         .choicePlaceholder = "STAGE",
         .choices = stageIds};

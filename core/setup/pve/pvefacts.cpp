@@ -24,14 +24,17 @@ QList<PveSection> parsePrefixedSections(const QByteArray &text, QByteArrayView p
     return sections;
 }
 
-const MachineSurvey &firstNodeSurvey(const SetupState &state)
+// A reinstalled node has its own, empty /etc/pve.
+const MachineSurvey &clusterFilesSurvey(const SetupState &state)
 {
-    return state.of(state.spec.nodes[0].name);
+    const MachineSurvey &first = state.of(state.spec.nodes[0].name);
+    const NodeName &second = state.spec.nodes[1].name;
+    return first.corosyncConf.isEmpty() && state.isConfigured(second) ? state.of(second) : first;
 }
 
 QList<PveSection> haResourcesOf(const SetupState &state)
 {
-    return parsePrefixedSections(firstNodeSurvey(state).decoded("ha-resources"), {});
+    return parsePrefixedSections(clusterFilesSurvey(state).decoded("ha-resources"), {});
 }
 
 // The value of the line "KEY:VALUE".
@@ -85,7 +88,7 @@ QList<PveSetupGuest> pveGuestsIn(const MachineSurvey &survey)
 
 std::optional<PveSetupGuest> chosenPveGuest(const SetupState &state)
 {
-    for (const PveSetupGuest &guest : pveGuestsIn(firstNodeSurvey(state))) {
+    for (const PveSetupGuest &guest : pveGuestsIn(clusterFilesSurvey(state))) {
         if (guest.idText() == state.spec.settings[guestIdSetting()])
             return guest;
     }
@@ -111,7 +114,7 @@ QList<PveSection> pveStoragesIn(const MachineSurvey &survey)
 
 std::optional<PveSection> pveReplicationJobOf(const PveSetupGuest &guest, const SetupState &state)
 {
-    const QByteArray files = firstNodeSurvey(state).decoded("storages");
+    const QByteArray files = clusterFilesSurvey(state).decoded("storages");
     for (const PveSection &job : parsePrefixedSections(files, "replication.cfg:")) {
         if (job.name.section(u'-', 0, 0) == guest.idText())
             return job;
@@ -152,7 +155,7 @@ bool isPveGuestRunning(const PveSetupGuest &guest, const SetupState &state)
 
 QString pveRecord(const SetupState &state, const QString &name)
 {
-    return valueAfter(firstNodeSurvey(state).values("record"), name);
+    return valueAfter(clusterFilesSurvey(state).values("record"), name);
 }
 
 int pveReleaseOf(const MachineSurvey &survey)

@@ -16,6 +16,7 @@
 #include "core/setup/pve/zfsstoragestage.h"
 #include "core/setup/repair/hoststage.h"
 #include "core/setup/repair/replacediskstage.h"
+#include "core/setup/replace/pvereplacestage.h"
 
 namespace Core
 {
@@ -28,7 +29,7 @@ Platform pvePlatform()
             .stages = {pveServersStage(), networkStage(), pveClusterStage(), watchdogStage(),
                        pveQuorumStage(), zfsStorageStage(), pveGuestStage(), pveMigrationStage(),
                        pveDrillStage(), monitorLoginStage(), alertsStage(), replaceDiskStage(),
-                       hostSettingsStage()},
+                       pveReplaceNodeStage(), hostSettingsStage()},
             .extendJob = extendPveJob};
 }
 } // namespace Core

@@ -3,8 +3,10 @@
 #include "core/setup/pve/pvesurvey.h"
 
 #include "core/base/nodescript.h"
+#include "core/model/facts/job.h"
 #include "core/setup/commonsettings.h"
 #include "core/setup/pve/pvesettings.h"
+#include "core/setup/repair/volumesurvey.h"
 #include "core/setup/unuseddisk.h"
 
 namespace Core
@@ -37,7 +39,13 @@ QByteArray pveSurvey(const SetupSpec &spec, const NodeName &machine)
         return pveQuorumServerSurvey;
     QByteArray script = nodeScript(QStringLiteral("survey-pve-node.sh")).toUtf8()
         + nodeScript(QStringLiteral("survey-pve-guests.sh")).toUtf8()
-        + nodeScript(QStringLiteral("survey-pve-pools.sh")).toUtf8();
+        + nodeScript(QStringLiteral("survey-pve-pools.sh")).toUtf8()
+        + nodeScript(QStringLiteral("survey-pve-replacement.sh")).toUtf8();
+    const JobIntent replacement{.kind = JobKind::Setup, .subject = QStringLiteral("replace-node")};
+    script
+        += "holds replacement-unfinished test -e " + quoted(sharedRecordFile(replacement)) + '\n';
+    if (const QString disk = spec.node(machine).settings[newDiskSetting()]; !disk.isEmpty())
+        script += unusedDiskFunction() + "encoded new-disk probeDisk " + quoted(disk) + '\n';
     script += "guest=" + quoted(spec.settings[guestIdSetting()])
         + "\nimage=" + quoted(spec.settings[guestImageSetting()]) + '\n' + pveImageSurvey;
     script += "needs=" + quoted(nodeScript(QStringLiteral("guest-needs.pl"))) + '\n'

@@ -134,19 +134,6 @@ StageReport zfsStorageReport(const SetupState &state)
                                                    : Message::tr("ZFS pool not created"));
 }
 
-// Unlike zpool itself, this call also sets the pool to be imported at boot.
-Step createPoolStep(const NodeName &node, const QString &pool, const QString &device)
-{
-    const Command create
-        = commandLine({u"pvesh"_s, u"create"_s, u"/nodes/%1/disks/zfs"_s.arg(node.text()),
-                       u"--name"_s, pool, u"--raidlevel"_s, u"single"_s, u"--devices"_s, device});
-    return transientUnitStep(
-        {.title = Message::tr("Create the pool %1 on %2", {pool, node.text()}), .timeout = 3min},
-        {node, create},
-        {{node, visibleScript(R"(zpool list -H -o health "$1" | grep -x ONLINE)", {pool}),
-          Message::tr("%2 has no online pool named %1.", {pool, node.text()})}});
-}
-
 Step addStorageStep(const SetupSpec &spec)
 {
     const QString pool = poolOf(spec);
@@ -222,6 +209,19 @@ StageConfirmations poolConfirmations(const SetupState &state)
     return diskConfirmations(state, nodesWithoutPool(state));
 }
 } // namespace
+
+// Unlike zpool itself, this call also sets the pool to be imported at boot.
+Step createPoolStep(const NodeName &node, const QString &pool, const QString &device)
+{
+    const Command create
+        = commandLine({u"pvesh"_s, u"create"_s, u"/nodes/%1/disks/zfs"_s.arg(node.text()),
+                       u"--name"_s, pool, u"--raidlevel"_s, u"single"_s, u"--devices"_s, device});
+    return transientUnitStep(
+        {.title = Message::tr("Create the pool %1 on %2", {pool, node.text()}), .timeout = 3min},
+        {node, create},
+        {{node, visibleScript(R"(zpool list -H -o health "$1" | grep -x ONLINE)", {pool}),
+          Message::tr("%2 has no online pool named %1.", {pool, node.text()})}});
+}
 
 QString replicatedStorageOf(const SetupState &state)
 {

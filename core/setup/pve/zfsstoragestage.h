@@ -10,4 +10,5 @@ namespace Core
 Stage zfsStorageStage();
 // The ID of that storage; empty until both nodes can use it.
 QString replicatedStorageOf(const SetupState &state);
+Step createPoolStep(const NodeName &node, const QString &pool, const QString &device);
 } // namespace Core

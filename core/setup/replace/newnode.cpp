@@ -85,15 +85,17 @@ void checkNewSystem(const NewNode &node, StageReport &report)
     const CorosyncText conf(QString::fromUtf8(node.source().corosyncConf));
     const SetupNode &planned = node.state.spec.node(node.name);
     for (const NodelistEntry &entry : nodelistOf(conf)) {
-        const QString address = entry.address(1);
-        const bool isCreated
-            = address == planned.replicationAddress && !planned.replicationInterface.isEmpty();
-        if (entry.name == name && !QHostAddress(address).isNull() && !isCreated
-            && survey.interfaceWith(address).isEmpty())
-            report.block("setup.replication.missing",
-                         Message::tr("No interface of %1 has the address %2. Enter the interface "
-                                     "to configure, or correct the address.",
-                                     {name, address}));
+        for (const int link : entry.links.keys()) {
+            const QString address = entry.address(link);
+            const bool isCreated
+                = address == planned.replicationAddress && !planned.replicationInterface.isEmpty();
+            if (entry.name == name && !QHostAddress(address).isNull() && !isCreated
+                && survey.interfaceWith(address).isEmpty())
+                report.block("setup.replication.missing",
+                             Message::tr("No interface of %1 has the address %2. Enter the "
+                                         "interface to configure, or correct the address.",
+                                         {name, address}));
+        }
     }
 }
 } // namespace
@@ -156,6 +158,28 @@ NewNode newNodeOf(const SetupState &state)
             return node;
     }
     return {state, {}};
+}
+
+StageReport absentNodeReport(const NewNode &node)
+{
+    StageReport report;
+    report.note("setup.replace.absent",
+                Message::tr("If %1 was reinstalled, read its fingerprint on its own console with "
+                            "“ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub”, and enter it as "
+                            "its new host key. If it kept its system, use Restore redundancy.",
+                            {node.name.text()}));
+    return report.withConclusion(StageState::Waiting,
+                                 Message::tr("%1 is unreachable", {node.name.text()}));
+}
+
+void confirmOldSystemIsGone(const NewNode &node, ActionPlan &plan)
+{
+    const QString &name = node.name.text();
+    plan.confirmation = {ConfirmationKind::TypeName, name, false};
+    warn(plan, "setup.replace.keys",
+         Message::tr("The old system of %1 holds valid cluster keys. Make sure that it cannot boot "
+                     "again, and keep its data disks.",
+                     {name}));
 }
 
 void checkReplacementIsSafe(const NewNode &node, StageReport &report)

@@ -31,6 +31,8 @@ struct NewNode {
 
 // The node that is absent, lacks the cluster of its peer, or is held as a new system.
 NewNode newNodeOf(const SetupState &state);
+StageReport absentNodeReport(const NewNode &node);
+void confirmOldSystemIsGone(const NewNode &node, ActionPlan &plan);
 // Blocks unless the survivor is sound, the old system is gone, and the new one matches.
 void checkReplacementIsSafe(const NewNode &node, StageReport &report);
 } // namespace Core

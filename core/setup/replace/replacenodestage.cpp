@@ -65,18 +65,6 @@ void addFindingsOf(const Stage &stage, const SetupState &state, StageReport &rep
     report.findings << stage.check(state).findings;
 }
 
-StageReport absentNodeReport(const NewNode &node)
-{
-    StageReport report;
-    report.note("setup.replace.absent",
-                Message::tr("If %1 was reinstalled, read its fingerprint on its own console with "
-                            "“ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub”, and enter it as "
-                            "its new host key. If it kept its system, use Restore redundancy.",
-                            {node.name.text()}));
-    return report.withConclusion(StageState::Waiting,
-                                 Message::tr("%1 is unreachable", {node.name.text()}));
-}
-
 StageReport checkNodeReplacement(const SetupState &state)
 {
     const NewNode node = newNodeOf(state);
@@ -119,11 +107,7 @@ void planNewNodeJoin(const NewNode &node, const StageRequest &request, ActionPla
 {
     const QString &name = node.name.text();
     plan.title = Message::tr("Prepare %1 and join it to the cluster", {name});
-    plan.confirmation = {ConfirmationKind::TypeName, name, false};
-    warn(plan, "setup.replace.keys",
-         Message::tr("The old system of %1 holds valid cluster keys. Make sure that it cannot boot "
-                     "again, and keep its data disks.",
-                     {name}));
+    confirmOldSystemIsGone(node, plan);
     if (checkNodeReplacement(node.state).needsPasswords
         && request.passwords.value(node.survivor).view().isEmpty())
         block(plan, "setup.bmc.password",

@@ -44,43 +44,6 @@ Step holdNewSystemStep(const NewNode &node)
           Message::tr("%1 does not report the change yet", {u"Pacemaker"_s})}});
 }
 
-// The files hold secrets, so they are compared here, and no checksum reaches the audit log.
-Step copySharedFilesStep(const NewNode &node)
-{
-    const QList<SharedFile> files = node.missingFiles();
-    const NodeName from = node.survivor;
-    const NodeName to = node.name;
-    QStringList preview;
-    for (const SharedFile &file : files)
-        preview << previewOn(to, writeCommand({to, file.path, {}, file.mode})) + u" <"_s
-                + from.text() + u':' + file.path;
-    const auto forEachFile = [files, from](const auto &use) {
-        return [=](Shell &shell) {
-            Expected<void> done;
-            for (const SharedFile &file : files) {
-                done
-                    = done.and_then([&] { return readSecretFile(shell, from, file.path); })
-                          .and_then([&](const QByteArray &text) { return use(shell, file, text); });
-            }
-            return done;
-        };
-    };
-    const auto write = [to](Shell &shell, const SharedFile &file, const QByteArray &text) {
-        return runExpectingSuccess(shell, to, writeCommand({to, file.path, text, file.mode}));
-    };
-    const auto compare = [to](Shell &shell, const SharedFile &file, const QByteArray &text) {
-        return readSecretFile(shell, to, file.path) == text
-            ? Expected<void>()
-            : conditionNotMetError(Message::tr("%1 was not changed.", {file.path}));
-    };
-    return {
-        {.title = Message::tr("Copy the cluster's files from %1 to %2", {from.text(), to.text()}),
-         .preview = preview.join(u'\n'),
-         .timeout = 10min},
-        forEachFile(write),
-        forEachFile(compare)};
-}
-
 // A data disk that survived has volumes, which only a boot would activate.
 Step activateVolumesStep(const NodeName &node)
 {
@@ -128,6 +91,43 @@ std::vector<Step> credentialSteps(const NewNode &node, const BmcPasswords &passw
     return steps;
 }
 } // namespace
+
+// The files hold secrets, so they are compared here, and no checksum reaches the audit log.
+Step copySharedFilesStep(const NewNode &node)
+{
+    const QList<SharedFile> files = node.missingFiles();
+    const NodeName from = node.survivor;
+    const NodeName to = node.name;
+    QStringList preview;
+    for (const SharedFile &file : files)
+        preview << previewOn(to, writeCommand({to, file.path, {}, file.mode})) + u" <"_s
+                + from.text() + u':' + file.path;
+    const auto forEachFile = [files, from](const auto &use) {
+        return [=](Shell &shell) {
+            Expected<void> done;
+            for (const SharedFile &file : files) {
+                done
+                    = done.and_then([&] { return readSecretFile(shell, from, file.path); })
+                          .and_then([&](const QByteArray &text) { return use(shell, file, text); });
+            }
+            return done;
+        };
+    };
+    const auto write = [to](Shell &shell, const SharedFile &file, const QByteArray &text) {
+        return runExpectingSuccess(shell, to, writeCommand({to, file.path, text, file.mode}));
+    };
+    const auto compare = [to](Shell &shell, const SharedFile &file, const QByteArray &text) {
+        return readSecretFile(shell, to, file.path) == text
+            ? Expected<void>()
+            : conditionNotMetError(Message::tr("%1 was not changed.", {file.path}));
+    };
+    return {
+        {.title = Message::tr("Copy the cluster's files from %1 to %2", {from.text(), to.text()}),
+         .preview = preview.join(u'\n'),
+         .timeout = 10min},
+        forEachFile(write),
+        forEachFile(compare)};
+}
 
 std::vector<Step> prepareAndJoinSteps(const NewNode &node, const StageRequest &request)
 {

@@ -8,6 +8,7 @@
 // migration key.
 namespace Core
 {
+Step copySharedFilesStep(const NewNode &node);
 // Holds the node, gives it the survivor's packages and files, and joins it in standby.
 std::vector<Step> prepareAndJoinSteps(const NewNode &node, const StageRequest &request);
 Step endStandbyUnderHoldStep(const NewNode &node);

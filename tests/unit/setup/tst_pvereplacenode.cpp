@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/unit/setup/pvesample.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace PveSample;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// Guest 100 has failed over to pve2. pve1, the first node of the profile, has only the system that
+// the installer leaves.
+struct WipedPair : Pair {
+    WipedPair() : Pair("complete")
+    {
+        surveys[pve1] = Pair("bare").of(pve1);
+        surveys[pve2].quorum->nodes.resize(1);
+        fact(pve2, "pmxcfs-online", "1");
+        fact(pve2, "replicas", QByteArray("{}\nnow 1798332228 +0000\n").toBase64().constData());
+        fact(pve2, "zpool-guid", "tank 22").fact(pve2, "zpool-used", "tank 1000000");
+        fact(pve2, "shared-file", "ab12 660 /etc/corosync/qdevice/net/nssdb/key4.db");
+        fact(pve1, "link-mtu", "vmbr0 1500").fact(pve2, "link-mtu", "vmbr0 1500\ncross 9000");
+    }
+
+    WipedPair &withNewDisk(const QByteArray &more = {})
+    {
+        spec.nodes[0].settings.given.insert(u"newDisk"_s, u"/dev/sdb"_s);
+        const QByteArray disk
+            = "disk-device /dev/sdb\ndisk-sectors 131072\ndisk-serial NEW\ndisk-probed yes\n";
+        fact(pve1, "new-disk", QByteArray(disk + more).toBase64().constData());
+        return *this;
+    }
+
+    WipedPair &withPool()
+    {
+        fact(pve1, "zpool", "tank ONLINE").fact(pve1, "dataset", "tank");
+        return *this;
+    }
+};
+
+ActionPlan replacementOf(const Pair &pair)
+{
+    return pair.plan("replace-node");
+}
+
+// The first of the commands that does not follow the one before it.
+QByteArray firstOutOfOrder(const ActionPlan &plan, const QByteArrayList &expected)
+{
+    const QByteArray text = commands(plan);
+    qsizetype position = 0;
+    for (const QByteArray &command : expected) {
+        position = text.indexOf(command, position);
+        if (position < 0)
+            return command;
+    }
+    return {};
+}
+} // namespace
+
+class TstPveReplaceNode : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aPairThatLostNoNodeHasNoneToReplace()
+    {
+        for (const char *moment : {"bare", "cluster", "storage", "guest", "complete"})
+            QCOMPARE(Pair(moment).summary("replace-node"), "No node to replace");
+    }
+
+    void aLostPoolIsCreatedOnAConfirmedDisk()
+    {
+        const ActionPlan plan = replacementOf(WipedPair().withNewDisk());
+        QCOMPARE(findings(plan), "");
+        QCOMPARE(plan.confirmation.expected, u"NEW"_s);
+        QVERIFY(commands(plan).contains("pve1# pvesh create /nodes/pve1/disks/zfs --name tank"));
+        QVERIFY(!commands(plan).contains("pve2#"));
+    }
+
+    void aPoolThatSurvivedIsImportedAndNeverCreated()
+    {
+        const QByteArray text = commands(
+            replacementOf(WipedPair().withNewDisk().fact(pve1, "zpool-importable", "tank 11")));
+        QCOMPARE(text, "pve1# zpool import -f -d /dev/disk/by-id 11\n");
+    }
+
+    void theDatasetOfAStorageIsCreatedInAnExistingPool()
+    {
+        const Pair pair = WipedPair().withPool().edit("storages", "pool tank", "pool tank/data");
+        QCOMPARE(commands(replacementOf(pair)), "pve1# zfs create -p tank/data\n");
+    }
+
+    void theNodeIsHeldBeforeItJoinsAndTheSurvivorKeepsItsVotes()
+    {
+        const ActionPlan plan = replacementOf(WipedPair().withPool());
+        QCOMPARE(findings(plan), "");
+        QCOMPARE(plan.confirmation.expected, u"pve1"_s);
+        QCOMPARE(firstOutOfOrder(
+                     plan,
+                     {"replaced pve1", "pve2# pvesr disable 100-0", "corosync-qdevice",
+                      "<pve2:/etc/corosync/qdevice", "--failback 0",
+                      "pve1# pvecm add 192.0.2.2 --use_ssh 1 --link0 192.0.2.1 --link1 198.51.100.1",
+                      "pve1# systemctl enable corosync-qdevice", "node-maintenance enable pve1",
+                      "--delete failback", "pve1# pvecm updatecerts", "binome/drill-100"}),
+                 "");
+        for (const char *never : {"delnode", "qdevice remove", "--force ", "pvecm expected",
+                                  "pve2# systemctl", "pvesr enable", "pvesr delete"})
+            QVERIFY2(!commands(plan).contains(never), never);
+    }
+
+    void theNodeKeepsTheAddressesThatTheClusterKnows()
+    {
+        Pair pair = WipedPair().withPool();
+        pair.surveys[pve2].corosyncConf.replace("ring0_addr: 192.0.2.1", "ring0_addr: 10.9.0.1");
+        QCOMPARE(findings(replacementOf(pair)), "setup.replication.missing");
+        pair.fact(pve1, "address", "192.0.2.1 lan\n10.9.0.1 ring");
+        QVERIFY(commands(replacementOf(pair)).contains("--link0 10.9.0.1 "));
+    }
+
+    void anInterruptedJoinIsFinishedWithoutJoiningAgain()
+    {
+        Pair pair = Pair("complete").fact(pve1, "record", "replaced:pve1\npending-maintenance:pve1");
+        QCOMPARE(pair.summary("replace-node"), "No node to replace");
+        const ActionPlan plan = replacementOf(pair.fact(pve2, "replacement-unfinished", "yes"));
+        QCOMPARE(firstOutOfOrder(plan,
+                                 {"node-maintenance enable pve1", "--delete failback",
+                                  "pvecm updatecerts", "binome/drill-100"}),
+                 "");
+        QVERIFY(!commands(plan).contains("pvecm add") && !commands(plan).contains("systemctl"));
+    }
+
+    void anUnsafeReplacementIsRefused()
+    {
+        const auto blockers = [](const Pair &pair) { return findings(replacementOf(pair)); };
+        const auto ready = [] { return WipedPair().withPool(); };
+        QCOMPARE(blockers(WipedPair()), "setup.disk.missing");
+        QCOMPARE(blockers(WipedPair().withNewDisk("disk-use partition sdb1\n")), "setup.disk.used");
+        QCOMPARE(blockers(WipedPair().withNewDisk().fact(pve2, "zpool-used", "tank 67108864")),
+                 "setup.replace.small");
+        for (const char *found : {"tank 22", "tank 11\ntank 12"})
+            QCOMPARE(blockers(WipedPair().fact(pve1, "zpool-importable", found)),
+                     "setup.replace.import");
+        QCOMPARE(blockers(ready().fact(pve2, "zpool", "")), "setup.replace.source");
+        QCOMPARE(blockers(ready().fact(pve2, "zpool", "tank FAULTED")), "setup.zfs.health");
+        QCOMPARE(blockers(ready().fact(pve1, "pve-version", "8.4.1")), "setup.pve.releases");
+        QCOMPARE(blockers(ready().fact(pve1, "link-mtu", "vmbr0 9000")), "setup.replace.bridge");
+        QCOMPARE(blockers(ready().fact(pve1, "guest", "nodes/pve1/lxc/200.conf")),
+                 "setup.pve.guests");
+
+        Pair pair = ready();
+        pair.surveys[pve2].quorum->nodes.resize(2);
+        QCOMPARE(blockers(pair), "setup.replace.old");
+        pair.surveys[pve2].quorum->quorate = false;
+        QCOMPARE(blockers(pair), "setup.replace.quorum");
+    }
+
+    void aGuestWhoseOnlyCopyIsItsReplicaMustBeTakenOverFirst()
+    {
+        Pair pair = WipedPair().withPool().fact(pve2, "guest", "nodes/pve1/qemu-server/100.conf");
+        QCOMPARE(findings(replacementOf(pair)), "setup.replace.guests");
+        pair.fact(pve1, "replica", "tank/vm-100-disk-0@__replicate_100-0_1798332187__");
+        QCOMPARE(findings(replacementOf(pair)), "");
+        pair.fact(pve2, "guest", "nodes/pve1/qemu-server/101.conf");
+        QVERIFY(findings(replacementOf(pair), Severity::Warning).contains("replace.unreplicated"));
+    }
+};
+
+BINOME_TEST(TstPveReplaceNode)
+#include "tst_pvereplacenode.moc"
