@@ -9,10 +9,12 @@
 #include "core/action/steps/testedstep.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/jobsteps.h"
+#include "core/stack/pve/joinhold.h"
 #include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/replicationrun.h"
@@ -78,6 +80,22 @@ void requireJobStates(PlanDraft &draft, const NodeName &peer)
                     Message::tr("%1 has not reported its replication jobs", {peer.text()}));
 }
 
+// Without a rule or a group, HA moves no guest to a node that joins. A maintenance would evict the
+// guests that the node already runs.
+bool needsHoldFromFailback(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    return status && !status->idle && !status->disarmed && !status->rules.isEmpty()
+        && guestsOn(node, snapshot).isEmpty();
+}
+
+std::optional<Step> holdFromFailbackStep(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    if (!needsHoldFromFailback(node, snapshot))
+        return std::nullopt;
+    return pauseFailbackStep(peerOf(snapshot, node), node);
+}
+
 void addReplicationPause(PlanDraft &draft)
 {
     const NodeName node = draft.verb.node;
@@ -86,7 +104,8 @@ void addReplicationPause(PlanDraft &draft)
     const QStringList running = idsOfJobs(overwritingJobs(node, draft.snapshot), false);
     if (!running.isEmpty())
         draft.add(pauseJobsStep(peer, running));
-    warnOfFailback(draft.plan, node, draft.snapshot);
+    if (draft.verb.kind != VerbKind::RestoreNode || !needsHoldFromFailback(node, draft.snapshot))
+        warnOfFailback(draft.plan, node, draft.snapshot);
 }
 
 // A job that the administrator has disabled stays so.
@@ -140,10 +159,25 @@ Step replicateAllStep(const NodeName &node, const GuestJobs &jobs, const Cluster
             }};
 }
 
+bool isOnlineForHa(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    if (!isQuorateMemberNode(node, snapshot) || !status)
+        return false;
+    const std::optional<PveHaNode> entry = haNodeOf(node, snapshot);
+    return status->idle || status->disarmed || !entry || entry->state == PveNodeState::Online
+        || entry->state == PveNodeState::Maintenance;
+}
+
 void addReplicaCopy(PlanDraft &draft)
 {
     const NodeName node = draft.verb.node;
     const NodeName peer = peerOf(draft.snapshot, node);
+    if (needsHoldFromFailback(node, draft.snapshot)) {
+        if (!isOnlineForHa(node, draft.snapshot) || !isInHaMaintenance(node, draft.snapshot))
+            draft.add(maintenanceAfterJoinStep(peer, node));
+        draft.add(resumeFailbackStep(peer));
+    }
     if (const GuestJobs overwriting = overwritingJobs(node, draft.snapshot);
         !overwriting.isEmpty()) {
         QList<GuestVolumes> guests;
@@ -165,16 +199,6 @@ bool areJobsCurrent(const NodeName &node, const ClusterSnapshot &snapshot)
     return checkJobsCurrent(node, snapshot).has_value();
 }
 
-bool isOnlineForHa(const NodeName &node, const ClusterSnapshot &snapshot)
-{
-    const PveHaStatus *status = currentHaStatus(snapshot);
-    if (!isQuorateMemberNode(node, snapshot) || !status)
-        return false;
-    const std::optional<PveHaNode> entry = haNodeOf(node, snapshot);
-    return status->idle || status->disarmed || !entry || entry->state == PveNodeState::Online
-        || entry->state == PveNodeState::Maintenance;
-}
-
 Expected<void> rejoinPve(Shell &shell, const NodeName &node)
 {
     return rejoinAfterBoot(
@@ -183,13 +207,23 @@ Expected<void> rejoinPve(Shell &shell, const NodeName &node)
                       Message::tr("%1 has not joined the cluster yet", {node.text()})));
 }
 
-// The HA manager refuses the maintenance of an offline node, so the job cannot add this hold. Setup
-// does, for a node that it joins. A lone survivor's maintenance must not block its peer's return.
-NodeHold maintenanceAsHold(const NodeName &node, const ClusterSnapshot &snapshot)
+// A new node is a member before it has the QDevice's vote and its keys.
+bool isBeingReplaced(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return isInHaMaintenance(node, snapshot) && !survivorOf(node, snapshot).isEmpty()
-        ? NodeHold::Returning
-        : NodeHold::None;
+    return isMachineReachable(machineOf(snapshot, node)) && guestsOn(node, snapshot).isEmpty()
+        && std::ranges::any_of(jobsOf(snapshot), [](const Job &job) {
+               return job.intent.subject == u"replace-node";
+           });
+}
+
+// A lone survivor's maintenance must not block its peer's return.
+NodeHold pveHoldOf(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    if (survivorOf(node, snapshot).isEmpty())
+        return NodeHold::None;
+    if (isBeingReplaced(node, snapshot))
+        return NodeHold::NewSystem;
+    return isInHaMaintenance(node, snapshot) ? NodeHold::Returning : NodeHold::None;
 }
 
 Expected<void> checkFitForPveGuests(const NodeName &node, const ClusterSnapshot &snapshot)
@@ -207,15 +241,13 @@ ActionPlan planPveRestoration(const Verb &verb, const ClusterSnapshot &snapshot)
         .hasRejoined = isOnlineForHa,
         .rejoin = rejoinPve,
         .rejoinPreview = previewOf(startCorosyncCommand()),
-        .holding
-        = NodeHolding{.holdOf = maintenanceAsHold,
-                      .holdStep = [](const NodeName &,
-                                     const ClusterSnapshot &) { return std::optional<Step>(); },
-                      .checkFit = checkFitForPveGuests,
-                      .planAdmission = pvePlannerFor(VerbKind::EndMaintenance),
-                      .fitnessPreview = u"ha-manager status; pvesr status"_s,
-                      .admissionPreview
-                      = u"ha-manager crm-command node-maintenance disable NODE"_s},
+        .holding = NodeHolding{.holdOf = pveHoldOf,
+                               .holdStep = holdFromFailbackStep,
+                               .checkFit = checkFitForPveGuests,
+                               .planAdmission = pvePlannerFor(VerbKind::EndMaintenance),
+                               .fitnessPreview = u"ha-manager status; pvesr status"_s,
+                               .admissionPreview
+                               = u"ha-manager crm-command node-maintenance disable NODE"_s},
         .replicas = ReplicaRestoration{.isComplete = areJobsCurrent,
                                        .addPause = addReplicationPause,
                                        .addCopy = addReplicaCopy}};

@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/newerwrites.h"
 
+#include "core/action/node/restoreplan.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
 #include "core/monitor/clustermonitor.h"
 #include "tests/testmain.h"
 #include "tests/unit/pveguests.h"
 #include "tests/unit/zfspair.h"
+
+#include <QRegularExpression>
 
 using namespace Core;
 using namespace Testing;
@@ -128,6 +131,36 @@ private slots:
         QVERIFY2(!plan.blocked(), qPrintable(logText(plan.findings.value(0).text)));
         QVERIFY(findingTextOf(plan, "data.failback").contains(u"back to pve1 (home)"));
         QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
+    }
+
+    void aRestorationKeepsFailbackFromErasingTheWrites()
+    {
+        ZfsPair pair = pairAfterFailover();
+        pair.pve.haRules = "node-affinity: home\n\tresources vm:101\n\tnodes pve1\n";
+        pair.pve.running[0].clear();
+        pair.pve.serviceStates[0] = "stopped";
+        const ActionPlan plan = nodePlanOf(VerbKind::RestoreNode, pve1, withListedReplica(pair));
+        QVERIFY2(!plan.blocked(), qPrintable(logText(plan.findings.value(0).text)));
+        QString text;
+        for (const Step &step : plan.steps)
+            text += step.info.preview + u' ';
+        const QRegularExpression order(
+            u"--failback 0.*maintenance enable pve1.*--delete failback.*zfs send.*maintenance disable"_s,
+            QRegularExpression::DotMatchesEverythingOption);
+        QVERIFY2(text.contains(order), qPrintable(text));
+        QCOMPARE(findingTextOf(plan, "data.failback"), QString());
+    }
+
+    void aRestorationWaitsForAnUnfinishedReplacement()
+    {
+        ZfsPair pair = pairAfterFailover();
+        pair.pve.running[0].clear();
+        pair.pve.serviceStates[0] = "stopped";
+        ClusterSnapshot now = withListedReplica(pair);
+        const Job join{.intent = {.kind = JobKind::Setup, .subject = u"replace-node"_s}};
+        now.machines[pve2].jobs = {.value = NodeJobs{.action = {}, .records = {join}}};
+        QCOMPARE(stageBeforeRestoration(nodePlanOf(VerbKind::RestoreNode, pve1, now)),
+                 u"replace-node"_s);
     }
 
     void aMigrationIsNotAFailover()
