@@ -170,7 +170,11 @@ Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot 
         if (Core::isMachineReachable(Core::machineOf(snapshot, node)))
             return machineSubject(node);
     }
-    return machineSubject(nodes.value(0));
+    // A cold start begins with the node that stopped last.
+    const auto last = std::ranges::max_element(nodes, {}, [&](const Core::NodeName &node) {
+        return Core::machineOf(snapshot, node).contact.since;
+    });
+    return machineSubject(last == nodes.end() ? Core::NodeName() : *last);
 }
 
 ActionOffer remedyOffer(Core::VerbKind kind, const Core::Problem &problem, const ClusterView &view)

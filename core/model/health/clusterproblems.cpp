@@ -67,13 +67,18 @@ Problem poweredOffClusterProblem(const ClusterSnapshot &snapshot)
     const bool isOrdered = std::ranges::all_of(nodesOf(snapshot), [&](const NodeName &name) {
         return commandedState(machineOf(snapshot, name), snapshot) == CommandedState::Off;
     });
+    // Only a console that has watched both nodes knows which one stopped last.
+    const bool hasSeenBoth = std::ranges::all_of(nodesOf(snapshot), [&](const NodeName &name) {
+        return machineOf(snapshot, name).quorum.value.has_value();
+    });
     return {.kind = ProblemKind::ClusterUnreachable,
             .verdict = VerdictKind::Service,
             .state = isOrdered ? VerdictState::Warning : VerdictState::Bad,
             .title = Message::tr("Both nodes are powered off"),
             .consequence = Message::tr("their BMCs report power off, so all services are down"),
             .nextStep = Message::tr(
-                "Run “Start the whole cluster”, beginning with the node that stopped last")};
+                "Run “Start the whole cluster”, beginning with the node that stopped last"),
+            .remedy = hasSeenBoth ? Remedy::StartCluster : Remedy::None};
 }
 
 Problem lostQuorumServerProblem(const ClusterSnapshot &snapshot)

@@ -216,6 +216,7 @@ private slots:
         const Health health = healthOf(snapshot);
         QCOMPARE(health.service.state, VerdictState::Bad);
         QCOMPARE(logText(health.service.headline), u"Both nodes are powered off"_s);
+        QCOMPARE(health.problems.first().remedy, Remedy::StartCluster);
         QCOMPARE(cluster.messages.size(), 1);
         cluster.show(snapshot, 300);
         QCOMPARE(cluster.messages, QStringList{u"opened Both nodes are powered off"_s});
