@@ -19,6 +19,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+constexpr qint64 largestNodeRecord = 2 * 1024 * 1024;
+
 struct DailyRecord {
     QDate day;
     QString machineId;
@@ -63,6 +65,15 @@ QList<NodeRecord> nodeRecordsIn(const QString &folder, const NodeName &node)
     }
     std::ranges::stable_sort(records, std::ranges::less(), &NodeRecord::day);
     return records;
+}
+
+Expected<NodeConfiguration> readNodeRecord(const NodeRecord &record)
+{
+    QFile file(record.path);
+    if (!file.open(QIODevice::ReadOnly))
+        return failure(ErrorKind::Storage,
+                       Message::tr("%1: %2", {record.path, file.errorString()}));
+    return parseNodeConfiguration(file.read(largestNodeRecord));
 }
 
 void recordNodeConfigurations(SnapshotStore &store, const Clock &clock, const QString &folder)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/names.h"
+#include "core/parse/nodeconfiguration.h"
 
 #include <QDate>
 
@@ -24,6 +25,7 @@ struct NodeRecord {
 
 // The oldest first. Blocks.
 QList<NodeRecord> nodeRecordsIn(const QString &folder, const NodeName &node);
+Expected<NodeConfiguration> readNodeRecord(const NodeRecord &record); // blocks
 // Writes in another thread, whenever the day or the configuration of a cluster member changes.
 void recordNodeConfigurations(SnapshotStore &store, const Clock &clock, const QString &folder);
 } // namespace Core

@@ -11,6 +11,7 @@
 #include "gui/base/languagechange.h"
 #include "gui/base/openbox.h"
 #include "gui/base/widgets.h"
+#include "gui/setup/noderecordview.h"
 #include "gui/setup/setupform.h"
 #include "gui/setup/setupjob.h"
 #include "gui/setup/setupstatus.h"
@@ -61,6 +62,7 @@ QWidget *SetupPage::buildDetails()
     m_findings = new ActionFindings(m_theme);
     m_notes = new ActionFindings(m_theme);
     m_notes->setObjectName(u"stageNotes"_s);
+    m_record = new NodeRecordView(m_theme);
     m_form = new SetupForm;
     m_error = textLabel();
     m_error->setObjectName(u"errorText"_s);
@@ -73,9 +75,15 @@ QWidget *SetupPage::buildDetails()
     connect(m_commands, &QToolButton::toggled, this, &SetupPage::refresh);
     auto *content = new QWidget;
     content->setObjectName(u"panelText"_s);
-    QVBoxLayout *column = vbox(
-        {m_state, m_findings, m_notes, m_form, m_error, hbox({m_commands, space}), {m_steps, 1}},
-        10);
+    QVBoxLayout *column = vbox({m_state,
+                                m_findings,
+                                m_notes,
+                                m_form,
+                                m_error,
+                                m_record,
+                                hbox({m_commands, space}),
+                                {m_steps, 1}},
+                               10);
     column->addStretch();
     content->setLayout(column);
     QScrollArea *area = makeScrollArea(content);
@@ -329,6 +337,7 @@ void SetupPage::refreshState()
     if (const std::optional<Core::SetupState> &state = m_checks->state())
         m_form->offerCandidates(*state);
     m_form->setPasswordsVisible(m_selectedWasReady && status.report.needsPasswords);
+    m_record->load(m_checks->profile().name, nodeBeingReplaced(*status.stage, *m_checks));
     m_steps->setPlainText(stepsText());
     m_steps->setVisible(!m_steps->document()->isEmpty());
     m_commands->setVisible(!m_steps->isHidden());

@@ -18,6 +18,7 @@ namespace Gui
 class ActionCenter;
 class ActionFindings;
 class ActionNotice;
+class NodeRecordView;
 class SetupForm;
 class SetupJob;
 class StageList;
@@ -92,6 +93,7 @@ private:
     ActionFindings *m_findings = nullptr;
     SetupForm *m_form = nullptr;
     QLabel *m_error = nullptr;
+    NodeRecordView *m_record = nullptr;
     QToolButton *m_commands = nullptr;
     QPlainTextEdit *m_steps = nullptr;
     QList<QToolButton *> m_exports;

@@ -72,4 +72,16 @@ QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageS
         return status.report.state != Core::StageState::Done;
     });
 }
+
+Core::NodeName nodeBeingReplaced(const Core::Stage &stage, const Core::SetupChecks &checks)
+{
+    const std::optional<Core::SetupState> &state = checks.state();
+    if (!state || QLatin1StringView(stage.id) != u"replace-node")
+        return {};
+    for (const Core::NodeName &node : state->spec.nodeNames()) {
+        if (!state->isConfigured(node))
+            return node;
+    }
+    return {};
+}
 } // namespace Gui

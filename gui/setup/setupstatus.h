@@ -18,4 +18,6 @@ std::function<bool(const Core::Problem &)> effectFilter(const Core::ActionPlan *
                                                         const Core::SetupChecks *checks);
 // Stages with pending work take precedence over optional stages that were skipped.
 QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages);
+// The node that this stage would rebuild and that has not joined yet; empty if there is none.
+Core::NodeName nodeBeingReplaced(const Core::Stage &stage, const Core::SetupChecks &checks);
 } // namespace Gui

@@ -10,8 +10,6 @@
 #include "core/parse/nodeconfiguration.h"
 #include "core/session/noderecords.h"
 
-#include <QFile>
-
 namespace Ctl
 {
 using namespace Core;
@@ -19,17 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr qint64 largestNodeRecord = 2 * 1024 * 1024;
-
-Expected<NodeConfiguration> readNodeRecord(const NodeRecord &record)
-{
-    QFile file(record.path);
-    if (!file.open(QIODevice::ReadOnly))
-        return failure(ErrorKind::Storage,
-                       Message::tr("%1: %2", {record.path, file.errorString()}));
-    return parseNodeConfiguration(file.read(largestNodeRecord));
-}
-
 int printNodeDifferences(Session &session)
 {
     const std::optional<QList<NodeDifference>> differences

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/session/session.h"
+#include "gui/actions/mainoffers.h"
 #include "gui/replication/replicationpanel.h"
+#include "gui/setup/noderecordview.h"
 #include "gui/setup/setuppage.h"
 #include "gui/window/actionmenus.h"
 #include "gui/window/mainwindow.h"
@@ -8,12 +11,15 @@
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
+#include <QDir>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -109,6 +115,42 @@ private slots:
         QCOMPARE(desk.window.currentPanel(), u"setup"_s);
         desk.window.actions().action(ActionId::ReplaceQuorumServer)->trigger();
         QTRY_VERIFY(desk.selectedStage().startsWith(u"Quorum server"));
+    }
+
+    void theRecordOfALostNodeIsShownAsText()
+    {
+        const Core::NodeName &lost = SetupSample::n2;
+        const QDir folder(Core::nodeRecordsPath(u"recorded"_s) + u'/' + lost.text());
+        QVERIFY(folder.mkpath(u"."_s));
+        for (const QString &day : {u"2026-12-30"_s, u"2026-12-31"_s}) {
+            QFile file(folder.filePath(day + u".ab12.txt"_s));
+            QVERIFY(file.open(QIODevice::WriteOnly));
+            file.write("file /etc/hosts\n\t<b>" + day.toUtf8() + "</b>\nend\n");
+        }
+        const Theme theme;
+        QWidget page;
+        auto *view = new NodeRecordView(theme, &page);
+        view->load(u"recorded"_s, lost);
+        QTRY_VERIFY(!view->isHidden());
+        QCOMPARE(view->findChild<QToolButton *>(u"showNodeRecord"_s)->text(),
+                 u"Configuration of n2 on 2026-12-31"_s);
+        QVERIFY(view->findChild<QPlainTextEdit *>()->toPlainText().contains(u"<b>2026-12-31</b>"));
+        view->load(u"recorded"_s, {});
+        QVERIFY(view->isHidden());
+    }
+
+    void aColdStartBeginsWithTheNodeThatStoppedLast()
+    {
+        for (const int last : {1, 2}) {
+            Core::ClusterSnapshot snapshot = SampleCluster::healthy();
+            for (const int id : {1, 2})
+                snapshot.machines[SampleCluster::node(id)].contact
+                    = {Core::ContactState::Lost,
+                       QDateTime::fromSecsSinceEpoch(id == last ? 1060 : 1000),
+                       {}};
+            QCOMPARE(remedySubject({.remedy = Core::Remedy::StartCluster}, snapshot).id,
+                     SampleCluster::node(last).text());
+        }
     }
 
     void theStageStaysSelectedWhenItsDiskIsSaved()
