@@ -20561,14 +20561,17 @@
     </message>
     <message>
         <source>%1 has not entered maintenance, so HA may move guests to it. Check “ha-manager status”, then apply this stage again.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’est pas passé en maintenance&#xa0;: la HA peut y déplacer des VM. Consultez «&#xa0;ha-manager status&#xa0;», puis appliquez de nouveau cette phase.</translation>
     </message>
     <message>
         <source>Put the new node %1 in maintenance</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Mettre le nouveau nœud %1 en maintenance</translation>
     </message>
     <message>
         <source>HA could move guests to %1 before it enters maintenance, because these groups or rules prefer it: %2. Give %3 the same priority in them until %1 has joined.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La HA pourrait déplacer des VM vers %1 avant son passage en maintenance, car ces groupes ou règles le privilégient&#xa0;: %2. Donnez-y la même priorité à %3 jusqu’à l’ajout de %1.</translation>
     </message>
     <message>
@@ -22668,6 +22671,7 @@
     </message>
     <message>
         <source>To replace a Debian node, install it with the same name and address, then run binomectl node CLUSTER restore NODE.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pour remplacer un nœud Debian, installez-le avec le même nom et la même adresse, puis lancez binomectl node CLUSTER restore NODE.</translation>
     </message>
     <message>
@@ -23157,6 +23161,90 @@
     <message>
         <source>last reading of the pools on %1: %2</source>
         <translation>dernier relevé des pools de %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>To replace a node, install it with the same name and address, then run binomectl node CLUSTER restore NODE.</source>
+        <translation>Pour remplacer un nœud, installez-le avec le même nom et la même adresse, puis lancez binomectl node CLUSTER restore NODE.</translation>
+    </message>
+    <message>
+        <source>%1 sees a pool named %2 that may not be its own. Check “zpool import” there, and never import the pool that %3 uses.</source>
+        <translation>%1 voit un pool nommé %2 qui n’est peut-être pas le sien. Vérifiez-y « zpool import », et n’importez jamais le pool qu’utilise %3.</translation>
+    </message>
+    <message>
+        <source>The pool %1 will have a single disk. For a mirror, first create it on %2 under Disks &gt; ZFS, without adding a storage.</source>
+        <translation>Le pool %1 n’aura qu’un disque. Pour un miroir, créez-le d’abord sur %2 dans Disques &gt; ZFS, sans ajouter de stockage.</translation>
+    </message>
+    <message>
+        <source>%1 is too small: it has %2, and the pool %3 holds %4.</source>
+        <translation>%1 est trop petit : il fait %2, et le pool %3 contient %4.</translation>
+    </message>
+    <message>
+        <source>Import the pool %1 on %2</source>
+        <translation>Importer le pool %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Create the dataset %1 on %2</source>
+        <translation>Créer le dataset %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 lacks several pools: %2. Create them there under Disks &gt; ZFS, without adding a storage.</source>
+        <translation>Il manque plusieurs pools à %1 : %2. Créez-les sur ce nœud dans Disques &gt; ZFS, sans ajouter de stockage.</translation>
+    </message>
+    <message>
+        <source>Prepare the ZFS pools of %1</source>
+        <translation>Préparer les pools ZFS de %1</translation>
+    </message>
+    <message>
+        <source>Revoke the SSH key of the old %1</source>
+        <translation>Révoquer la clé SSH de l’ancien %1</translation>
+    </message>
+    <message>
+        <source>Renew the keys of %1, and test SSH in both directions</source>
+        <translation>Renouveler les clés de %1, et tester SSH dans les deux sens</translation>
+    </message>
+    <message>
+        <source>Record the replacement of %1</source>
+        <translation>Enregistrer le remplacement de %1</translation>
+    </message>
+    <message>
+        <source>These guests belong to %1, but only %2 has their disks: %3. Power %1 off, take them over, then power it on again.</source>
+        <translation>Ces VM appartiennent à %1, mais seul %2 a leurs disques : %3. Éteignez %1, reprenez-les, puis rallumez-le.</translation>
+    </message>
+    <message>
+        <source>These guests belong to %1 and have no replica: %2. If their disks were lost, restore them from a backup afterwards.</source>
+        <translation>Ces VM appartiennent à %1 et n’ont pas de réplica : %2. Si leurs disques sont perdus, restaurez-les ensuite depuis une sauvegarde.</translation>
+    </message>
+    <message>
+        <source>Guests use the bridge %1, with an MTU of %2. Create it on %3 under System &gt; Network.</source>
+        <translation>Des VM utilisent le bridge %1, avec un MTU de %2. Créez-le sur %3 dans Système &gt; Réseau.</translation>
+    </message>
+    <message>
+        <source>%1 lacks a ZFS pool</source>
+        <translation>Il manque un pool ZFS à %1</translation>
+    </message>
+    <message>
+        <source>The join of %1 is not finished</source>
+        <translation>L’intégration de %1 n’est pas terminée</translation>
+    </message>
+    <message>
+        <source>There is no failover until Restore redundancy has copied the data to %1.</source>
+        <translation>Aucune bascule n’est possible tant que « Rétablir la redondance » n’a pas copié les données sur %1.</translation>
+    </message>
+    <message>
+        <source>Pause failback, so that HA moves no guest to %1</source>
+        <translation>Suspendre le failback, pour que la HA ne déplace aucune VM vers %1</translation>
+    </message>
+    <message>
+        <source>Failback stays paused</source>
+        <translation>Le failback reste suspendu</translation>
+    </message>
+    <message>
+        <source>%1 has not entered maintenance, so HA may move guests to it. Check “ha-manager status”, then try again.</source>
+        <translation>%1 n’est pas passé en maintenance : la HA peut donc y déplacer des VM. Vérifiez « ha-manager status », puis réessayez.</translation>
+    </message>
+    <message>
+        <source>Resume failback</source>
+        <translation>Reprendre le failback</translation>
     </message>
 </context>
 <context>
@@ -28847,6 +28935,13 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>disarmed</source>
         <translation>désarmé</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::NodeRecordView</name>
+    <message>
+        <source>Configuration of %1 on %2</source>
+        <translation>Configuration de %1 au %2</translation>
     </message>
 </context>
 <context>
