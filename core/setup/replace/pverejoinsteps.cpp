@@ -107,8 +107,8 @@ Step renewNodeKeysStep(const NewNode &node)
     Command renew = commandLine({u"pvecm"_s, u"updatecerts"_s});
     renew.timeout = 2min;
     return stepWithStateTests(
-        {.title = Message::tr("Renew the keys of %1, and test SSH in both directions",
-                              {node.name.text()}),
+        {.title
+         = Message::tr("Renew the keys of %1, and test SSH in both directions", {node.name.text()}),
          .timeout = 3min},
         {{node.name, renew}}, logins);
 }

@@ -49,10 +49,11 @@ void checkGuestsLeftBehind(const NewNode &node, StageReport &report)
         (pveReplicationJobOf(guest, node.state) ? replicated : others) << guest.idText();
     }
     if (!replicated.isEmpty())
-        report.block("setup.replace.guests",
-                     Message::tr("These guests belong to %1, but only %2 has their disks: %3. Power "
-                                 "%1 off, take them over, then power it on again.",
-                                 {node.name.text(), node.survivor.text(), replicated.join(u", ")}));
+        report.block(
+            "setup.replace.guests",
+            Message::tr("These guests belong to %1, but only %2 has their disks: %3. Power "
+                        "%1 off, take them over, then power it on again.",
+                        {node.name.text(), node.survivor.text(), replicated.join(u", ")}));
     if (!others.isEmpty())
         report.warn("setup.replace.unreplicated",
                     Message::tr("These guests belong to %1 and have no replica: %2. If their disks "

@@ -35,7 +35,8 @@ Step pauseFailbackStep(const NodeName &by, const NodeName &joining)
 {
     return switchFailbackStep(
         {.title = Message::tr("Pause failback, so that HA moves no guest to %1", {joining.text()}),
-         .preview = u"ha-manager set RESOURCE --failback 0; ha-manager groupset GROUP --nofailback 1"_s,
+         .preview
+         = u"ha-manager set RESOURCE --failback 0; ha-manager groupset GROUP --nofailback 1"_s,
          .leftOnCancel = Message::tr("Failback stays paused")},
         by, u"pause"_s);
 }
@@ -64,7 +65,8 @@ Step resumeFailbackStep(const NodeName &by)
 {
     return switchFailbackStep(
         {.title = Message::tr("Resume failback"),
-         .preview = u"ha-manager set RESOURCE --delete failback; ha-manager groupset GROUP --delete nofailback"_s},
+         .preview
+         = u"ha-manager set RESOURCE --delete failback; ha-manager groupset GROUP --delete nofailback"_s},
         by, u"resume"_s);
 }
 } // namespace Core

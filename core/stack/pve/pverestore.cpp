@@ -207,10 +207,13 @@ Expected<void> rejoinPve(Shell &shell, const NodeName &node)
                       Message::tr("%1 has not joined the cluster yet", {node.text()})));
 }
 
-// A new node is a member before it has the QDevice's vote and its keys.
+// A new node is a member before it has the QDevice's vote and its keys. It refuses logins during
+// the join, and is then told from a lost source by the guests on its peer.
 bool isBeingReplaced(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return isMachineReachable(machineOf(snapshot, node)) && guestsOn(node, snapshot).isEmpty()
+    const bool mayBeNew = isMachineReachable(machineOf(snapshot, node))
+        || !guestsOn(peerOf(snapshot, node), snapshot).isEmpty();
+    return mayBeNew && guestsOn(node, snapshot).isEmpty()
         && std::ranges::any_of(jobsOf(snapshot), [](const Job &job) {
                return job.intent.subject == u"replace-node";
            });

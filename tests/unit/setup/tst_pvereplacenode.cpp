@@ -97,14 +97,15 @@ private slots:
         const ActionPlan plan = replacementOf(WipedPair().withPool());
         QCOMPARE(findings(plan), "");
         QCOMPARE(plan.confirmation.expected, u"pve1"_s);
-        QCOMPARE(firstOutOfOrder(
-                     plan,
-                     {"replaced pve1", "pve2# pvesr disable 100-0", "corosync-qdevice",
-                      "<pve2:/etc/corosync/qdevice", "--failback 0",
-                      "pve1# pvecm add 192.0.2.2 --use_ssh 1 --link0 192.0.2.1 --link1 198.51.100.1",
-                      "pve1# systemctl enable corosync-qdevice", "node-maintenance enable pve1",
-                      "--delete failback", "pve1# pvecm updatecerts", "binome/drill-100"}),
-                 "");
+        QCOMPARE(
+            firstOutOfOrder(
+                plan,
+                {"replaced pve1", "pve2# pvesr disable 100-0", "corosync-qdevice",
+                 "<pve2:/etc/corosync/qdevice", "--failback 0",
+                 "pve1# pvecm add 192.0.2.2 --use_ssh 1 --link0 192.0.2.1 --link1 198.51.100.1",
+                 "pve1# systemctl enable corosync-qdevice", "node-maintenance enable pve1",
+                 "--delete failback", "pve1# pvecm updatecerts", "binome/drill-100"}),
+            "");
         for (const char *never : {"delnode", "qdevice remove", "--force ", "pvecm expected",
                                   "pve2# systemctl", "pvesr enable", "pvesr delete"})
             QVERIFY2(!commands(plan).contains(never), never);
@@ -121,7 +122,8 @@ private slots:
 
     void anInterruptedJoinIsFinishedWithoutJoiningAgain()
     {
-        Pair pair = Pair("complete").fact(pve1, "record", "replaced:pve1\npending-maintenance:pve1");
+        Pair pair
+            = Pair("complete").fact(pve1, "record", "replaced:pve1\npending-maintenance:pve1");
         QCOMPARE(pair.summary("replace-node"), "No node to replace");
         const ActionPlan plan = replacementOf(pair.fact(pve2, "replacement-unfinished", "yes"));
         QCOMPARE(firstOutOfOrder(plan,

@@ -175,12 +175,12 @@ private slots:
         nodes.tool("ha-manager", {});
         QVERIFY(nodes.outcomeOf(pause) != "done");
 
-        nodes.tool("ha-manager", R"sh(cd "$ROOT"/etc/pve/ha
-case $1 in groupset) head="group: $2" ;; *) head="${2%:*}: ${2#*:}" ;; esac
-case $3 in
---delete) sed -i "/^$head\$/ { n; /$4/d }" groups.cfg resources.cfg ;;
-*) sed -i "s/^$head\$/&\n\t${3#--} $4/" groups.cfg resources.cfg ;;
-esac)sh");
+        nodes.tool("ha-manager",
+                   "cd \"$ROOT\"/etc/pve/ha\n"
+                   "head=$(echo \"$2\" | sed 's/:/: /'); [ $1 = set ] || head=\"group: $2\"\n"
+                   "edit=\"s/^$head\\$/&\\n\\t${3#--} $4/\"\n"
+                   "[ $3 != --delete ] || edit=\"/^$head\\$/ { n; /$4/d }\"\n"
+                   "sed -i \"$edit\" groups.cfg resources.cfg");
         QCOMPARE(nodes.outcomeOf(pause), "done");
         QCOMPARE(nodes.outcomeOf(pause), "done");
         QCOMPARE(nodes.read(pve1, "/etc/pve/ha/resources.cfg").count("failback 0"), 3);

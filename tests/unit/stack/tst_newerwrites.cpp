@@ -156,11 +156,15 @@ private slots:
         ZfsPair pair = pairAfterFailover();
         pair.pve.running[0].clear();
         pair.pve.serviceStates[0] = "stopped";
-        ClusterSnapshot now = withListedReplica(pair);
         const Job join{.intent = {.kind = JobKind::Setup, .subject = u"replace-node"_s}};
-        now.machines[pve2].jobs = {.value = NodeJobs{.action = {}, .records = {join}}};
-        QCOMPARE(stageBeforeRestoration(nodePlanOf(VerbKind::RestoreNode, pve1, now)),
-                 u"replace-node"_s);
+        for (const ContactState contact : {ContactState::Connected, ContactState::Refused}) {
+            ClusterSnapshot now = withListedReplica(pair);
+            now.machines[pve1].contact.state = contact;
+            now.machines[pve2].jobs.value = NodeJobs{.action = {}, .records = {join}};
+            now.machines[pve2].jobs.error.reset();
+            QCOMPARE(stageBeforeRestoration(nodePlanOf(VerbKind::RestoreNode, pve1, now)),
+                     u"replace-node"_s);
+        }
     }
 
     void aMigrationIsNotAFailover()
