@@ -3,6 +3,7 @@
 #include "tests/faults/life.h"
 
 #include "core/incidents/incidentstore.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/health/jobs.h"
 #include "core/stack/jobplans.h"
 
@@ -21,7 +22,8 @@ namespace
 constexpr int repairRounds = 40;
 } // namespace
 
-Life::Life(FaultyCluster &cluster, quint32 seed) : m_random(seed), m_cluster(cluster)
+Life::Life(FaultyCluster &cluster, quint32 seed, Repairs repairs)
+    : m_random(seed), m_cluster(cluster), m_repairs(repairs)
 {
     m_cluster.watcherTick = [this] {
         m_judge.measureOutages(m_cluster.unreachableGuests(), m_cluster.clock().now());
@@ -91,7 +93,10 @@ void Life::live(int events)
 
 QString Life::pickFault()
 {
-    const QStringList faults = m_cluster.faults().inLives;
+    QStringList faults = m_cluster.faults().inLives;
+    // After most other faults, the cluster recovers without a job.
+    if (m_repairs == Repairs::Offered && m_random.bounded(3) > 0)
+        faults = faults.filter(u"disk-fail"_s) << u"power-cut NODE"_s;
     ++m_events;
     m_judge.expectsSilence = false;
     QString fault = faults.at(m_random.bounded(int(faults.size())));
@@ -184,6 +189,37 @@ void Life::closeJobs()
     }
 }
 
+bool Life::runOfferedJob()
+{
+    // No job can repair a power supply.
+    for (const int id : {1, 2}) {
+        if (!m_cluster.world().node(id).mains)
+            type(u"boot %1; power-off %1"_s.arg(nodeName(id).text()));
+    }
+    const Problems problems = m_watcher.monitor().view().health.problems;
+    for (const Problem &problem : problems) {
+        if (problem.remedy != Remedy::RestoreNode && problem.remedy != Remedy::ReplaceDisk)
+            continue;
+        const Verb verb{problem.remedy == Remedy::RestoreNode ? VerbKind::RestoreNode
+                                                              : VerbKind::ReplaceDisk,
+                        problem.node};
+        const ActionPlan plan = m_cluster.plan(verb);
+        if (plan.blocked() || firstWith(plan.findings, &Finding::id, u"restore.power"_s))
+            continue;
+        ++m_offeredJobs;
+        m_toldOfLoss += lossWarningsOf(plan);
+        const auto hasTakenEffect = m_cluster.effectTest();
+        const ActionResult result = FaultyConsole(m_cluster).runJob(plan);
+        tell(logText(plan.title) + u": "_s + result.text());
+        if (result.outcome.kind != OutcomeKind::Done)
+            complain(u"an offered job failed"_s);
+        else if (!hasTakenEffect(verb))
+            complain(u"Done, but it has not taken effect"_s);
+        return true;
+    }
+    return false;
+}
+
 // After a fault, an administrator types what is missing. A routine leaves nothing to repair.
 void Life::repair()
 {
@@ -193,6 +229,8 @@ void Life::repair()
         if (m_judge.expectsSilence)
             continue;
         m_cluster.forgetFaults();
+        if (m_repairs == Repairs::Offered && runOfferedJob())
+            continue;
         for (const QString &events : m_cluster.repairs())
             type(events);
         if (m_cluster.troubles().filter(QRegularExpression(u"^(node|copy)"_s)).isEmpty())

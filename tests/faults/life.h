@@ -10,15 +10,21 @@
 
 namespace Faults
 {
+enum class Repairs : quint8 {
+    Typed, // by an administrator on the nodes
+    Offered, // by the jobs that the problems offer, where they can run
+};
+
 // A seeded sequence of actions, faults and repairs on one watched cluster, without a reset.
 class Life
 {
 public:
-    Life(FaultyCluster &cluster, quint32 seed);
+    Life(FaultyCluster &cluster, quint32 seed, Repairs repairs = Repairs::Typed);
 
     void live(int events); // stops at the first complaint
     const QStringList &complaints() const { return m_complaints; }
     const QStringList &story() const { return m_story; }
+    int offeredJobs() const { return m_offeredJobs; }
 
 private:
     void runRoutine(const Routine &routine, bool withFault);
@@ -26,6 +32,7 @@ private:
     QString pickFault();
     void causeFault();
     void repair();
+    bool runOfferedJob(); // returns whether there was one
     void checkRollbacks();
     void closeJobs();
     bool isWhole();
@@ -35,9 +42,11 @@ private:
 
     QRandomGenerator m_random;
     FaultyCluster &m_cluster;
+    Repairs m_repairs;
     VirtualWatcher m_watcher{m_cluster};
     LifeJudge m_judge;
     int m_events = 0;
+    int m_offeredJobs = 0;
     QString m_toldOfLoss; // by plans and alerts, since the cluster was last healthy
     QStringList m_complaints;
     QStringList m_story;

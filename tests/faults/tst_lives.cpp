@@ -9,7 +9,22 @@
 using namespace Core;
 using namespace Faults;
 
+namespace
+{
 // BINOME_LIVES=FIRST-LAST chooses the seeds.
+void addChosenLives()
+{
+    QTest::addColumn<QString>("name");
+    QTest::addColumn<quint32>("seed");
+    const QStringList range
+        = qEnvironmentVariable("BINOME_LIVES", QStringLiteral("1-2")).split(u'-');
+    for (quint32 seed = range.first().toUInt(); seed <= range.last().toUInt(); ++seed) {
+        for (const QString &name : chosenClusters())
+            QTest::addRow("%s-%u", qPrintable(name), seed) << name << seed;
+    }
+}
+} // namespace
+
 class TstLives : public QObject
 {
     Q_OBJECT
@@ -31,14 +46,7 @@ private slots:
 
     void faultsAreAnnouncedAndPlannedWorkIsNot_data()
     {
-        QTest::addColumn<QString>("name");
-        QTest::addColumn<quint32>("seed");
-        const QStringList range
-            = qEnvironmentVariable("BINOME_LIVES", QStringLiteral("1-2")).split(u'-');
-        for (quint32 seed = range.first().toUInt(); seed <= range.last().toUInt(); ++seed) {
-            for (const QString &name : chosenClusters())
-                QTest::addRow("%s-%u", qPrintable(name), seed) << name << seed;
-        }
+        addChosenLives();
         if (qEnvironmentVariableIsSet("BINOME_LIVES"))
             return;
         const QString &article = clusterNames.first();
@@ -63,6 +71,22 @@ private slots:
         if (!life.complaints().isEmpty())
             qInfo().noquote() << life.story().join(u'\n');
         QVERIFY2(life.complaints().isEmpty(), qPrintable(life.complaints().value(0)));
+    }
+
+    void theOfferedJobsRestoreRedundancy_data() { addChosenLives(); }
+
+    void theOfferedJobsRestoreRedundancy()
+    {
+        QFETCH(const quint32, seed);
+        QFETCH(const QString, name);
+        const auto cluster = makeCluster(name, seed);
+        Life life(*cluster, seed, Repairs::Offered);
+        for (int events = 2; events <= 40 && life.offeredJobs() < 2; events += 2)
+            life.live(events);
+        if (!life.complaints().isEmpty())
+            qInfo().noquote() << life.story().join(u'\n');
+        QVERIFY2(life.complaints().isEmpty(), qPrintable(life.complaints().value(0)));
+        QVERIFY(life.offeredJobs() > 0);
     }
 };
 
