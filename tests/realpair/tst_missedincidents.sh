@@ -17,22 +17,15 @@ fi
 source "${0%/*}/desk.sh"
 patience=200
 
-# journald does not start without a view of the cgroups.
 image_with_journal()
 {
     unpack_packages
-    install -D -m 755 /dev/stdin "$world/image/etc/before-services" <<'END'
+    install -D "${0%/*}/standins/start-journal" "$world/image/etc/start-journal"
+    install -m 755 /dev/stdin "$world/image/etc/before-services" <<'END'
 #!/bin/sh
 [ ! -e /etc/keep-apart ] || sh /etc/keep-apart
 [ "$(hostname)" = n2 ] && [ -x /lib/systemd/systemd-journald ] || exit 0
-echo 0123456789abcdef0123456789abcdef >/etc/machine-id
-mkdir -p /var/log/journal /run/systemd/journal /sys/fs/cgroup
-touch /run/systemd/journal/flushed # otherwise the journal stays in memory
-sed -i 's/to_syslog: no/to_syslog: yes/' /etc/corosync/corosync.conf
-printf '[Journal]\nReadKMsg=no\nAudit=no\n' >/etc/systemd/journald.conf
-unshare --cgroup sh -c 'mount -t cgroup2 -o ro none /sys/fs/cgroup; exec /lib/systemd/systemd-journald' &
-timeout 10 sh -c 'until [ -S /run/systemd/journal/dev-log ]; do sleep 0.1; done'
-ln -s /run/systemd/journal/dev-log /dev/log
+exec /etc/start-journal
 END
 }
 
