@@ -6,6 +6,7 @@
 
 #include <QFontMetricsF>
 #include <QPainter>
+#include <QTextLayout>
 
 #include <algorithm>
 #include <cmath>
@@ -109,9 +110,16 @@ void CardPainter::paintNote(const CardNote &note)
     const QColor color = toneColor(m_colors, note.tone);
     if (note.rect.height() <= Grid::lineHeight)
         return paintText(note.text, note.rect, font, color);
-    m_painter.setFont(font);
-    m_painter.setPen(color);
-    m_painter.drawText(note.rect, Qt::AlignTop | Qt::TextWordWrap, note.text);
+    // The second line is elided, because a third would be cut through its letters.
+    QTextLayout layout(note.text, font);
+    layout.beginLayout();
+    QTextLine first = layout.createLine();
+    first.setLineWidth(note.rect.width());
+    layout.endLayout();
+    const QRectF line(note.rect.topLeft(), QSizeF(note.rect.width(), Grid::lineHeight));
+    paintText(note.text.first(first.textLength()).trimmed(), line, font, color);
+    paintText(note.text.sliced(first.textLength()).simplified(),
+              line.translated(0, Grid::lineHeight), font, color);
 }
 
 void CardPainter::paintGroup(const CardRow &row)
