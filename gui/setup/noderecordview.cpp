@@ -41,6 +41,7 @@ NodeRecordView::NodeRecordView(const Theme &theme, QWidget *parent)
     m_text->setObjectName(u"nodeRecord"_s);
     m_text->setMinimumHeight(200);
     setLayout(vbox({hbox({m_link, space}), {m_text, 1}}, 4));
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     m_text->hide();
     hide();
     connect(m_link, &QToolButton::toggled, m_text, &QWidget::setVisible);
