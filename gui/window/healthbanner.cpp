@@ -26,6 +26,13 @@ QString buttonRole(const std::optional<Core::TrackedProblem> &leading)
     return leading->problem.state == Core::VerdictState::Bad ? QStringLiteral("danger")
                                                              : QStringLiteral("primary");
 }
+
+// A node's error message can fill the window. The Problems page has all of it.
+QString shortenedForBanner(const QString &text)
+{
+    constexpr qsizetype longest = 240; // three lines at 1280x800
+    return text.size() > longest ? text.first(longest).trimmed() + u'…' : text;
+}
 } // namespace
 
 HealthBanner::HealthBanner(const Theme &theme, QWidget *parent)
@@ -115,7 +122,8 @@ void HealthBanner::updateNotice()
         const bool showsNextStep = isUrgent && problem.remedy != Core::Remedy::ResumeJob;
         m_notice->show(toneOf(problem.state),
                        Core::rendered(isUrgent ? problem.summary : problem.title),
-                       Core::rendered(showsNextStep ? problem.nextStep : problem.consequence));
+                       shortenedForBanner(
+                           Core::rendered(showsNextStep ? problem.nextStep : problem.consequence)));
     } else if (hasReminder) {
         m_notice->show(Tone::Neutral, Core::rendered(m_reminder.headline),
                        Core::rendered(m_reminder.sentence));

@@ -82,6 +82,18 @@ private slots:
         QCOMPARE(card.word, u"Booting"_s);
     }
 
+    void aLongErrorDoesNotFillTheWindow()
+    {
+        const Theme theme;
+        HealthBanner banner(theme);
+        const Message error = Message::tr("%1: %2", {u"ssh"_s, u"host key "_s.repeated(500)});
+        banner.showProblem(Core::TrackedProblem{{.title = error, .consequence = error}}, {});
+        const auto labels = banner.incident().findChildren<QLabel *>();
+        QVERIFY(std::ranges::any_of(labels, [](const QLabel *label) {
+            return label->text().startsWith(u"ssh: host") && label->text().size() < 300;
+        }));
+    }
+
     void anIncidentIsShownAboveTheVerdictsWithItsFix()
     {
         const Theme theme;
