@@ -3,6 +3,7 @@
 #include "gui/setup/setupjob.h"
 
 #include "core/action/engine/planqueries.h"
+#include "core/setup/replace/nextplan.h"
 #include "core/setup/setupjob.h"
 #include "gui/actions/actioncenter.h"
 
@@ -31,8 +32,10 @@ void SetupJob::setCluster(Core::SetupChecks *checks, const Core::SnapshotPtr &sn
         disconnect(m_checks, nullptr, this, nullptr);
     m_checks = checks;
     m_record = nullptr;
-    if (checks)
+    if (checks) {
         connect(checks, &Core::SetupChecks::finished, this, &SetupJob::planNextPart);
+        connect(checks, &Core::SetupChecks::finished, this, &SetupJob::offerReplacementPlan);
+    }
     setState(State::Idle);
     followRunningAction();
 }
@@ -68,6 +71,7 @@ void SetupJob::followRunningAction()
     if (!record || record == m_record)
         return;
     m_record = record;
+    m_awaitsReplacementPlan = record->plan().job.subject == u"replace-node";
     if (!stageAfter(*record, *m_checks))
         return setState(m_state == State::Surveying ? State::Stopped : State::Idle);
     setState(State::Running);
@@ -105,6 +109,22 @@ void SetupJob::planNextPart()
                            if (turn == m_stateSerial)
                                startPart(*stage, plan);
                        });
+}
+
+// The banner may be about a side effect by then, such as a failed replication.
+void SetupJob::offerReplacementPlan()
+{
+    const std::optional<Core::Outcome> outcome = m_record ? m_record->outcome() : std::nullopt;
+    if (!outcome || !std::exchange(m_awaitsReplacementPlan, false))
+        return;
+    const std::optional<Core::SetupState> &state = m_checks->state();
+    if (outcome->kind != Core::OutcomeKind::Done || !state || !m_snapshot
+        || (m_center.sheet() && m_center.sheet()->isAwaitingConfirmation()))
+        return;
+    const Core::Planner planner = Core::plannerAfterReplacementPlan(*state, *m_snapshot);
+    if (ActionSheet *sheet
+        = planner ? m_center.presentPlan(m_checks->profile().name, planner) : nullptr)
+        sheet->setFocus(); // an Enter that was meant for Close must not confirm an unread plan
 }
 
 // The plan is started like any other, so the engine checks it again and logs it.

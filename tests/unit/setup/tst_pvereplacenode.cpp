@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/replace/nextplan.h"
 #include "tests/testmain.h"
 #include "tests/unit/setup/pvesample.h"
 
@@ -131,6 +132,21 @@ private slots:
                                   "pvecm updatecerts", "binome/drill-100"}),
                  "");
         QVERIFY(!commands(plan).contains("pvecm add") && !commands(plan).contains("systemctl"));
+    }
+
+    void eachPlanLeadsToTheNextUntilNothingIsLeft()
+    {
+        const auto nextPlan = [](const Pair &pair) {
+            const ClusterSnapshot now = pair.monitored.snapshot();
+            const Planner planner = plannerAfterReplacementPlan(pair, now);
+            return planner ? logText(planner(now).title) : QString();
+        };
+        QCOMPARE(nextPlan(WipedPair()), QString());
+        QCOMPARE(nextPlan(WipedPair().withPool()), u"Setup: Node replacement"_s);
+        Pair joined = Pair("complete").fact(pve1, "record", "replaced:pve1");
+        QCOMPARE(nextPlan(joined), QString());
+        joined.monitored.dead = pve1;
+        QCOMPARE(nextPlan(joined), u"Restore redundancy with pve1"_s);
     }
 
     void anUnsafeReplacementIsRefused()
