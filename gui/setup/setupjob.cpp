@@ -118,13 +118,29 @@ void SetupJob::offerReplacementPlan()
     if (!outcome || !std::exchange(m_awaitsReplacementPlan, false))
         return;
     const std::optional<Core::SetupState> &state = m_checks->state();
-    if (outcome->kind != Core::OutcomeKind::Done || !state || !m_snapshot
-        || (m_center.sheet() && m_center.sheet()->isAwaitingConfirmation()))
+    if (outcome->kind != Core::OutcomeKind::Done || !state || !m_snapshot)
         return;
     const Core::Planner planner = Core::plannerAfterReplacementPlan(*state, *m_snapshot);
-    if (ActionSheet *sheet
-        = planner ? m_center.presentPlan(m_checks->profile().name, planner) : nullptr)
+    if (!planner)
+        return;
+    Core::completePlan(m_checks->source(), planner(*m_snapshot), this,
+                       [this, planner, turn = m_stateSerial](const Core::ActionPlan &plan) {
+                           if (turn == m_stateSerial)
+                               presentUnconfirmed(planner, plan);
+                       });
+}
+
+ActionSheet *SetupJob::presentUnconfirmed(const Core::Planner &planner,
+                                          const Core::ActionPlan &plan)
+{
+    if (!m_checks || (m_center.sheet() && m_center.sheet()->isAwaitingConfirmation()))
+        return nullptr;
+    ActionSheet *sheet = m_center.presentPlan(m_checks->profile().name, planner);
+    if (sheet) {
+        sheet->complete(plan);
         sheet->setFocus(); // an Enter that was meant for Close must not confirm an unread plan
+    }
+    return sheet;
 }
 
 // The plan is started like any other, so the engine checks it again and logs it.
@@ -134,14 +150,8 @@ void SetupJob::startPart(const Core::Stage &stage, const Core::ActionPlan &plan)
         return setState(State::Stopped);
     const bool isCovered = Core::jobCovers(m_record->plan(), stage, plan);
     setState(isCovered ? State::Idle : State::Unannounced);
-    ActionSheet *sheet = m_center.presentPlan(m_checks->profile().name,
-                                              Core::jobPlanner(stage, *m_checks->spec()));
-    if (!sheet)
-        return;
-    sheet->complete(plan);
-    if (isCovered)
+    ActionSheet *sheet = presentUnconfirmed(Core::jobPlanner(stage, *m_checks->spec()), plan);
+    if (sheet && isCovered)
         sheet->confirm();
-    else
-        sheet->setFocus(); // an Enter that was meant for Close must not confirm an unread plan
 }
 } // namespace Gui

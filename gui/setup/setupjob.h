@@ -10,6 +10,7 @@ namespace Gui
 {
 class ActionCenter;
 class ActionRecord;
+class ActionSheet;
 
 // Starts the plans that a confirmed setup plan has announced, one after the other. The job stops
 // unless the previous plan was done and verified and the next one is as announced. It also stops
@@ -35,6 +36,8 @@ private:
     void onActionFinished();
     void planNextPart();
     void offerReplacementPlan();
+    // Returns null if another plan is waiting for its confirmation.
+    ActionSheet *presentUnconfirmed(const Core::Planner &planner, const Core::ActionPlan &plan);
     void startPart(const Core::Stage &stage, const Core::ActionPlan &plan);
 
     ActionCenter &m_center;

@@ -8,6 +8,7 @@
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
