@@ -23168,7 +23168,7 @@
     </message>
     <message>
         <source>%1 sees a pool named %2 that may not be its own. Check “zpool import” there, and never import the pool that %3 uses.</source>
-        <translation>%1 voit un pool nommé %2 qui n’est peut-être pas le sien. Vérifiez-y « zpool import », et n’importez jamais le pool qu’utilise %3.</translation>
+        <translation>%1 voit un pool nommé %2 qui n’est peut-être pas le sien. Vérifiez-y «&#xa0;zpool import&#xa0;», et n’importez jamais le pool qu’utilise %3.</translation>
     </message>
     <message>
         <source>The pool %1 will have a single disk. For a mirror, first create it on %2 under Disks &gt; ZFS, without adding a storage.</source>
@@ -23176,7 +23176,7 @@
     </message>
     <message>
         <source>%1 is too small: it has %2, and the pool %3 holds %4.</source>
-        <translation>%1 est trop petit : il fait %2, et le pool %3 contient %4.</translation>
+        <translation>%1 est trop petit&#xa0;: il fait %2, et le pool %3 contient %4.</translation>
     </message>
     <message>
         <source>Import the pool %1 on %2</source>
@@ -23188,7 +23188,7 @@
     </message>
     <message>
         <source>%1 lacks several pools: %2. Create them there under Disks &gt; ZFS, without adding a storage.</source>
-        <translation>Il manque plusieurs pools à %1 : %2. Créez-les sur ce nœud dans Disques &gt; ZFS, sans ajouter de stockage.</translation>
+        <translation>Il manque plusieurs pools à %1&#xa0;: %2. Créez-les sur ce nœud dans Disques &gt; ZFS, sans ajouter de stockage.</translation>
     </message>
     <message>
         <source>Prepare the ZFS pools of %1</source>
@@ -23208,11 +23208,11 @@
     </message>
     <message>
         <source>These guests belong to %1, but only %2 has their disks: %3. Power %1 off, take them over, then power it on again.</source>
-        <translation>Ces VM appartiennent à %1, mais seul %2 a leurs disques : %3. Éteignez %1, reprenez-les, puis rallumez-le.</translation>
+        <translation>Ces VM appartiennent à %1, mais seul %2 a leurs disques&#xa0;: %3. Éteignez %1, reprenez-les, puis rallumez-le.</translation>
     </message>
     <message>
         <source>These guests belong to %1 and have no replica: %2. If their disks were lost, restore them from a backup afterwards.</source>
-        <translation>Ces VM appartiennent à %1 et n’ont pas de réplica : %2. Si leurs disques sont perdus, restaurez-les ensuite depuis une sauvegarde.</translation>
+        <translation>Ces VM appartiennent à %1 et n’ont pas de réplica&#xa0;: %2. Si leurs disques sont perdus, restaurez-les ensuite depuis une sauvegarde.</translation>
     </message>
     <message>
         <source>Guests use the bridge %1, with an MTU of %2. Create it on %3 under System &gt; Network.</source>
@@ -23228,7 +23228,7 @@
     </message>
     <message>
         <source>There is no failover until Restore redundancy has copied the data to %1.</source>
-        <translation>Aucune bascule n’est possible tant que « Rétablir la redondance » n’a pas copié les données sur %1.</translation>
+        <translation>Aucune bascule n’est possible tant que «&#xa0;Rétablir la redondance&#xa0;» n’a pas copié les données sur %1.</translation>
     </message>
     <message>
         <source>Pause failback, so that HA moves no guest to %1</source>
@@ -23240,7 +23240,7 @@
     </message>
     <message>
         <source>%1 has not entered maintenance, so HA may move guests to it. Check “ha-manager status”, then try again.</source>
-        <translation>%1 n’est pas passé en maintenance : la HA peut donc y déplacer des VM. Vérifiez « ha-manager status », puis réessayez.</translation>
+        <translation>%1 n’est pas passé en maintenance&#xa0;: la HA peut donc y déplacer des VM. Vérifiez «&#xa0;ha-manager status&#xa0;», puis réessayez.</translation>
     </message>
     <message>
         <source>Resume failback</source>

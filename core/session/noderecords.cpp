@@ -19,8 +19,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr qint64 largestNodeRecord = 2 * 1024 * 1024;
-
 struct DailyRecord {
     QDate day;
     QString machineId;
@@ -28,14 +26,9 @@ struct DailyRecord {
     friend bool operator==(const DailyRecord &, const DailyRecord &) = default;
 };
 
-QString asFileName(const QString &text)
-{
-    return QString::fromLatin1(text.toUtf8().toPercentEncoding({}, "."));
-}
-
 void writeDailyRecord(const QString &folder, const NodeName &node, const DailyRecord &record)
 {
-    const QString nodeFolder = folder + u'/' + asFileName(node.text());
+    const QString nodeFolder = folder + u'/' + asRecordFileName(node.text());
     QDir().mkpath(nodeFolder);
     const QString path
         = u"%1/%2.%3.txt"_s.arg(nodeFolder, record.day.toString(Qt::ISODate), record.machineId);
@@ -52,30 +45,6 @@ void writeDailyRecord(const QString &folder, const NodeName &node, const DailyRe
 }
 } // namespace
 
-QList<NodeRecord> nodeRecordsIn(const QString &folder, const NodeName &node)
-{
-    QList<NodeRecord> records;
-    const QDir files(folder + u'/' + asFileName(node.text()));
-    for (const QFileInfo &file :
-         files.entryInfoList({u"*.txt"_s}, QDir::Files, QDir::Time | QDir::Reversed)) {
-        const QStringList parts = file.fileName().split(u'.');
-        if (const QDate day = QDate::fromString(parts.first(), Qt::ISODate);
-            day.isValid() && parts.size() == 3)
-            records << NodeRecord{day, parts[1], file.filePath()};
-    }
-    std::ranges::stable_sort(records, std::ranges::less(), &NodeRecord::day);
-    return records;
-}
-
-Expected<NodeConfiguration> readNodeRecord(const NodeRecord &record)
-{
-    QFile file(record.path);
-    if (!file.open(QIODevice::ReadOnly))
-        return failure(ErrorKind::Storage,
-                       Message::tr("%1: %2", {record.path, file.errorString()}));
-    return parseNodeConfiguration(file.read(largestNodeRecord));
-}
-
 void recordNodeConfigurations(SnapshotStore &store, const Clock &clock, const QString &folder)
 {
     const auto keep = [folder, &clock, written = QMap<NodeName, DailyRecord>()](
@@ -85,7 +54,7 @@ void recordNodeConfigurations(SnapshotStore &store, const Clock &clock, const QS
             const HostSettings *host = freshFact(node.machine, node.machine.hostSettings);
             if (!host)
                 continue;
-            const DailyRecord record{clock.now().toUTC().date(), asFileName(host->machineId),
+            const DailyRecord record{clock.now().toUTC().date(), asRecordFileName(host->machineId),
                                      node.reported};
             if (written.value(name) == record || !isListedAsMember(name, *snapshot))
                 continue;

@@ -2,14 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/names.h"
-#include "core/parse/nodeconfiguration.h"
+#include "core/setup/replace/noderecordfiles.h"
 
-#include <QDate>
-
-// A daily record of each node's configuration, kept off the nodes, in the format of
-// core/parse/nodeconfiguration.h. A node's folder has the files DATE.MACHINE-ID.txt, so a new
-// system does not replace the records of the old one.
+// Keeps a daily record of each node's configuration.
 namespace Core
 {
 class Clock;
@@ -17,15 +12,6 @@ class SnapshotStore;
 
 constexpr int recordsPerSystem = 30;
 
-struct NodeRecord {
-    QDate day; // in UTC
-    QString machineId; // empty if it was unknown
-    QString path;
-};
-
-// The oldest first. Blocks.
-QList<NodeRecord> nodeRecordsIn(const QString &folder, const NodeName &node);
-Expected<NodeConfiguration> readNodeRecord(const NodeRecord &record); // blocks
 // Writes in another thread, whenever the day or the configuration of a cluster member changes.
 void recordNodeConfigurations(SnapshotStore &store, const Clock &clock, const QString &folder);
 } // namespace Core

@@ -5,6 +5,7 @@
 #include "core/action/engine/actionshell.h"
 #include "core/base/log.h"
 #include "core/base/paths.h"
+#include "core/base/statefile.h"
 #include "core/base/username.h"
 #include "core/base/whendone.h"
 #include "core/bmc/directhttps.h"
@@ -44,14 +45,6 @@ QList<Machine> machinesOf(const ClusterProfile &profile)
     return machines;
 }
 
-// Maps any cluster name to a valid file name. Two clusters never share a file.
-QString clusterStateFilePath(const QString &cluster, const QString &folder,
-                             const QString &suffix = QStringLiteral(".db"))
-{
-    return stateFolder() + u'/' + folder + u'/'
-        + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + suffix;
-}
-
 Message missingBmcReason(const BmcRoute &route, const ClusterProfile &profile,
                          const ClusterSnapshot &snapshot)
 {
@@ -85,11 +78,6 @@ QString incidentsPath(const QString &cluster)
 QString confHistoryPath(const QString &cluster)
 {
     return clusterStateFilePath(cluster, QStringLiteral("configurations"));
-}
-
-QString nodeRecordsPath(const QString &cluster)
-{
-    return clusterStateFilePath(cluster, QStringLiteral("nodes"), QStringLiteral(".d"));
 }
 
 Session::Session(ClusterProfile profile, SharedSecrets secretCache)

@@ -29,7 +29,6 @@ QString historyPath(const QString &cluster); // events, states and graphs
 QString incidentsPath(const QString &cluster);
 // Where the versions of a cluster's cluster.conf are kept on this workstation.
 QString confHistoryPath(const QString &cluster);
-QString nodeRecordsPath(const QString &cluster); // a folder; see noderecords.h
 
 // The composition root without widgets: opens a profile and owns the connections, the collector and
 // the store. Main thread; nothing here blocks.

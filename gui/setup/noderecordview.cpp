@@ -3,8 +3,7 @@
 #include "gui/setup/noderecordview.h"
 
 #include "core/base/whendone.h"
-#include "core/session/noderecords.h"
-#include "core/session/session.h"
+#include "core/setup/replace/noderecordfiles.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 

@@ -107,7 +107,7 @@ Expected<void> moveBackIfLive(Shell &shell, const RestoreStack &stack, const Gue
 
 bool canRebuildNodes(const ClusterSnapshot &snapshot)
 {
-    // Setup handles neither cman nor a third node.
+    // Setup handles neither Proxmox VE 3 nor a third node.
     const bool isPair = snapshot.configuration && snapshot.configuration->nodes.size() == 2;
     return usesResourceTerms(snapshot) || (isPair && !kindOf(snapshot).hasFenceDomain());
 }

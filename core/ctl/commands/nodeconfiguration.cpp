@@ -8,7 +8,7 @@
 #include "core/ctl/pollonce.h"
 #include "core/model/health/nodedifferences.h"
 #include "core/parse/nodeconfiguration.h"
-#include "core/session/noderecords.h"
+#include "core/setup/replace/noderecordfiles.h"
 
 namespace Ctl
 {

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/session/session.h"
+#include "core/setup/replace/noderecordfiles.h"
 #include "gui/actions/mainoffers.h"
 #include "gui/replication/replicationpanel.h"
 #include "gui/setup/noderecordview.h"
