@@ -87,7 +87,8 @@ private slots:
     {
         const Theme theme;
         HealthBanner banner(theme);
-        const Message error = Message::tr("%1: %2", {u"ssh"_s, u"host key "_s.repeated(500)});
+        const Core::Message error
+            = Core::Message::tr("%1: %2", {u"ssh"_s, u"host key "_s.repeated(500)});
         banner.showProblem(Core::TrackedProblem{{.title = error, .consequence = error}}, {});
         const auto labels = banner.incident().findChildren<QLabel *>();
         QVERIFY(std::ranges::any_of(labels, [](const QLabel *label) {
