@@ -243,7 +243,7 @@ private slots:
         QTest::addColumn<QString>("usage");
         QTest::newRow("node that is down") << u"node"_s << u"problems CLUSTER"_s;
         QTest::newRow("split brain") << u"split-brain"_s << u"CLUSTER repair RESOURCE"_s;
-        QTest::newRow("replace a node") << u"setup"_s << u"To replace a Debian node"_s;
+        QTest::newRow("replace a node") << u"setup"_s << u"To replace a node"_s;
         QTest::newRow("disk") << u"setup"_s << u"CLUSTER apply replace-disk"_s;
         QTest::newRow("migrate") << u"guest"_s << u"CLUSTER migrate VMID"_s;
         QTest::newRow("update both nodes") << u"update"_s << u"CLUSTER apply"_s;
