@@ -17,6 +17,13 @@ using namespace Core;
 using namespace Qt::StringLiterals;
 using IncidentSample::nodeFailure;
 
+namespace
+{
+// Each page of incidents starts a binomectl. Beside the live tests, that takes seven times longer
+// than alone. The limit only ends a test that hangs.
+constexpr int exchangeLimit = 120'000;
+} // namespace
+
 // Consoles and the real binomectl of a watcher machine, through OpenSSH.
 class TstWatcherLink : public QObject
 {
@@ -65,11 +72,11 @@ private slots:
         first.update({nodeFailure("own", 1, 91)});
         const std::unique_ptr<WatcherLink> link = linkOf(first);
         QSignalSpy synchronized(link.get(), &WatcherLink::synchronized);
-        QVERIFY(synchronized.wait(20'000));
+        QVERIFY(synchronized.wait(exchangeLimit));
         QCOMPARE(first.records().size(), 1);
         const IncidentNote note{IncidentSample::at(100), u"root"_s, u"new power supply"_s};
         QVERIFY(first.addNote(u"own"_s, note) && first.acknowledge(u"own"_s, note));
-        QVERIFY(synchronized.wait(20'000));
+        QVERIFY(synchronized.wait(exchangeLimit));
 
         IncidentStore second;
         QVERIFY(synchronize(second));
@@ -125,7 +132,9 @@ private:
     bool synchronize(IncidentStore &store) const
     {
         const std::unique_ptr<WatcherLink> link = linkOf(store);
-        return QSignalSpy(link.get(), &WatcherLink::synchronized).wait(20'000);
+        connect(link.get(), &WatcherLink::failed,
+                [](const Error &error) { qWarning().noquote() << logText(error.what); });
+        return QSignalSpy(link.get(), &WatcherLink::synchronized).wait(exchangeLimit);
     }
 
     QString failureOfExchange() const
@@ -133,8 +142,8 @@ private:
         IncidentStore store;
         const std::unique_ptr<WatcherLink> link = linkOf(store);
         QSignalSpy failed(link.get(), &WatcherLink::failed);
-        return failed.wait(20'000) ? logText(failed.first().first().value<Error>().what)
-                                   : QString();
+        return failed.wait(exchangeLimit) ? logText(failed.first().first().value<Error>().what)
+                                          : QString();
     }
 
     std::unique_ptr<OpenSshServer> m_server;
