@@ -240,7 +240,10 @@ void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &eve
         return;
     }
     const QDateTime now = m_now();
-    m_assessment = HealthAssessment(*snapshot);
+    if (m_view.snapshot)
+        m_assessment.advance(*m_view.snapshot, *snapshot);
+    else
+        m_assessment = HealthAssessment(*snapshot);
     m_view
         = {snapshot, {}, m_assessment.guests(), m_assessment.replication(), m_assessment.apart()};
     m_fenceLoop.record(*snapshot, m_view.guests, now);

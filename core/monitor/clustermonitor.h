@@ -6,6 +6,7 @@
 #include "core/incidents/laterfaults.h"
 #include "core/incidents/risingfailures.h"
 #include "core/model/health/clusterview.h"
+#include "core/model/health/healthassessment.h"
 #include "core/monitor/clusterpast.h"
 #include "core/monitor/configurationadvice.h"
 

@@ -128,14 +128,16 @@ QList<Lane>::iterator StateHistory::find(const Subject &subject)
 
 Lane &StateHistory::laneOf(const Subject &subject, const QString &title)
 {
-    if (const auto lane = find(subject); lane != m_lanes.end())
-        return *lane;
     // Machines, then resources, then guests, regardless of the order of arrival.
-    const auto before = std::find_if(m_lanes.begin(), m_lanes.end(), [&](const Lane &known) {
-        return std::pair(laneOrder(subject), title)
-            < std::pair(laneOrder(known.subject), known.title);
+    const auto place = std::ranges::partition_point(m_lanes, [&](const Lane &known) {
+        const int before = laneOrder(subject) - laneOrder(known.subject);
+        return before != 0 ? before > 0 : known.title < title;
     });
-    return *m_lanes.insert(before, Lane{subject, title, {}});
+    if (place != m_lanes.end() && place->subject == subject)
+        return *place;
+    if (const auto renamed = find(subject); renamed != m_lanes.end())
+        return *renamed;
+    return *m_lanes.insert(place, Lane{subject, title, {}});
 }
 
 void StateHistory::note(const Subject &subject, const QString &title, Tone tone,

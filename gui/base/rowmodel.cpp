@@ -77,6 +77,11 @@ int RowModel::rowOf(const Subject &subject) const
 
 void RowModel::setRows(const QList<Row> &rows)
 {
+    if (std::ranges::equal(std::as_const(m_rows), rows, {}, &Row::key, &Row::key)) {
+        for (int i = 0; i < rows.size(); ++i)
+            update(i, rows[i]);
+        return;
+    }
     removeMissing(rows);
     QSet<QString> known;
     for (const Row &row : std::as_const(m_rows))
@@ -142,6 +147,8 @@ void RowModel::moveOrInsertRow(int at, const Row &row)
 
 void RowModel::update(int at, const Row &row)
 {
+    if (m_rows.at(at) == row)
+        return;
     int first = -1;
     int last = -1;
     for (int column = 0; column < columnCount(); ++column) {

@@ -85,20 +85,28 @@ int Timeline::importance(const Lane &lane) const
 
 QList<Lane> Timeline::visibleLanes() const
 {
-    QList<Lane> lanes = m_history ? m_history->lanes() : QList<Lane>();
+    const QList<Lane> lanes = m_history ? m_history->lanes() : QList<Lane>();
+    QList<std::pair<int, qsizetype>> ranked; // the most important first, then the earliest
+    for (qsizetype i = 0; i < lanes.size(); ++i)
+        ranked.emplaceBack(-importance(lanes[i]), i);
+    std::ranges::sort(ranked);
+    ranked.resize(visibleLaneCount());
+    std::ranges::sort(ranked, {}, &std::pair<int, qsizetype>::second);
+    QList<Lane> visible;
+    for (const auto &[rank, index] : std::as_const(ranked))
+        visible << lanes[index];
+    return visible;
+}
+
+qsizetype Timeline::visibleLaneCount() const
+{
     const auto room = std::max<qsizetype>(1, qsizetype(axis().height() / narrowestStep));
-    for (const int dropped : {0, 1, 2, 3, 4}) {
-        for (qsizetype i = lanes.size() - 1; i >= 0 && lanes.size() > room; --i) {
-            if (importance(lanes[i]) == dropped)
-                lanes.removeAt(i);
-        }
-    }
-    return lanes;
+    return m_history ? std::min(m_history->lanes().size(), room) : 0;
 }
 
 qreal Timeline::laneStep() const
 {
-    const qreal lanes = qreal(visibleLanes().size());
+    const qreal lanes = qreal(visibleLaneCount());
     const qreal step = std::floor(axis().height() / std::max(1.0, lanes));
     return std::clamp(step, narrowestStep, widestStep);
 }
@@ -112,7 +120,7 @@ QRectF Timeline::laneRect(int index) const
 int Timeline::laneAt(const QPointF &position) const
 {
     const int lane = int((position.y() - axis().top()) / laneStep());
-    return lane >= 0 && lane < visibleLanes().size() ? lane : -1;
+    return lane >= 0 && lane < visibleLaneCount() ? lane : -1;
 }
 
 void Timeline::mousePressEvent(QMouseEvent *event)

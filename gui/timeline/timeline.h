@@ -38,6 +38,7 @@ protected:
     bool event(QEvent *event) override; // tooltips
 
 private:
+    qsizetype visibleLaneCount() const;
     qreal xOf(const QDateTime &time) const;
     QRectF axis() const;
     QList<Lane> visibleLanes() const;

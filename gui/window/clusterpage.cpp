@@ -97,7 +97,9 @@ void ClusterPage::addPages()
         if (panel.table.rows)
             addTable(panel);
     }
-    m_tables[QStringLiteral("guests")]->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_guests = m_tables[QStringLiteral("guests")];
+    m_guests->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_guests->installEventFilter(this);
     TablePanel &events = *m_tables[QStringLiteral("events")];
     events.setOpensAtTop();
     m_events = static_cast<EventModel *>(&events.rows());
@@ -119,6 +121,9 @@ bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
         placeInspector();
+    const OpenCluster *cluster = m_clusters.current();
+    if (cluster && watched == m_guests && event->type() == QEvent::Show)
+        m_guests->rows().show(cluster->view, *cluster->source);
     return QWidget::eventFilter(watched, event);
 }
 
@@ -207,8 +212,11 @@ void ClusterPage::refresh()
     m_banner->setRepairAvailable(needsSplitBrainAssistant(cluster->view));
     showVerdicts();
     m_topology.show(cluster->view, *cluster->source);
-    for (const TablePanel *table : std::as_const(m_tables))
-        table->rows().show(cluster->view, *cluster->source);
+    for (const TablePanel *table : std::as_const(m_tables)) {
+        // A thousand guests take half a frame, so their table is filled when it is shown.
+        if (table != m_guests || table->isVisible())
+            table->rows().show(cluster->view, *cluster->source);
+    }
     m_replication->show(cluster->view, *cluster->source, &cluster->log,
                         cluster->source->monitor().incidents().records());
     m_ha->show(cluster->view, *cluster->source);

@@ -3,6 +3,7 @@
 #include "core/ctl/commands/problems.h"
 #include "core/ctl/output/checkreport.h"
 #include "core/ctl/output/statustext.h"
+#include "core/model/health/healthassessment.h"
 #include "core/model/health/problemtypes.h"
 #include "core/watch/clustermetrics.h"
 #include "tests/testmain.h"

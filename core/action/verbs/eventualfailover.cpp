@@ -171,7 +171,7 @@ Verdict failoverVerdictOf(const ClusterSnapshot &snapshot, const QList<GuestView
     const QList<Prediction> failures = predictSingleFailures(snapshot, copies, guests);
     return failoverVerdict(
         failures, [](const EvidenceRef &) { return std::chrono::milliseconds(0); },
-        openRiskCount(designRisksOf(failures, snapshot, copies)));
+        openRiskCount(designRisksOf(failures, snapshot, copies, guestsOf(snapshot))));
 }
 
 Verdict eventualFailover(PlannedCluster cluster)

@@ -64,6 +64,32 @@ bool sameStates(const Machine &a, const Machine &b)
     takeIfOnlyCountersDiffer(updated.drbd, b.drbd);
     return updated == b;
 }
+
+// Keeps whether anything is left, because an amount of zero decides a copy's state.
+void forgetProgress(DrbdResource &resource)
+{
+    const auto anyOrNone = [](Bytes amount) { return Bytes{amount.value > 0 ? 1 : 0}; };
+    for (DrbdPeer &peer : resource.peers) {
+        if (!peer.sync)
+            continue;
+        peer.sync = SyncProgress{.kind = peer.sync->kind,
+                                 .left = anyOrNone(peer.sync->left),
+                                 .stalled = peer.sync->stalled};
+        if (resource.counters.outOfSync)
+            resource.counters.outOfSync = anyOrNone(*resource.counters.outOfSync);
+    }
+}
+
+ClusterSnapshot withoutProgress(ClusterSnapshot snapshot)
+{
+    for (Machine &machine : snapshot.machines) {
+        for (double &share : machine.moves)
+            share = 0;
+        if (machine.drbd.value)
+            std::ranges::for_each(machine.drbd.value->resources, forgetProgress);
+    }
+    return snapshot;
+}
 } // namespace
 
 bool equalIgnoringCounters(const ClusterSnapshot &a, const ClusterSnapshot &b)
@@ -73,6 +99,11 @@ bool equalIgnoringCounters(const ClusterSnapshot &a, const ClusterSnapshot &b)
         && a.acceptedRisks == b.acceptedRisks && a.acceptedSettings == b.acceptedSettings
         && a.machines.keys() == b.machines.keys()
         && std::equal(a.machines.cbegin(), a.machines.cend(), b.machines.cbegin(), sameStates);
+}
+
+bool equalIgnoringProgress(const ClusterSnapshot &a, const ClusterSnapshot &b)
+{
+    return equalIgnoringCounters(withoutProgress(a), withoutProgress(b));
 }
 
 QList<NodeName> nodesOf(const ClusterSnapshot &snapshot)

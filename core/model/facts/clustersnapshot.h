@@ -37,6 +37,8 @@ using SnapshotPtr = std::shared_ptr<const ClusterSnapshot>;
 // Compares without the values that change on an idle cluster: DRBD request counters (but not the
 // out-of-sync amount), interface byte counts, link latency and uptime.
 bool equalIgnoringCounters(const ClusterSnapshot &a, const ClusterSnapshot &b);
+// Also ignores how far a running resync, verification or migration has come.
+bool equalIgnoringProgress(const ClusterSnapshot &a, const ClusterSnapshot &b);
 
 // The members of kind Node, in name order.
 QList<NodeName> nodesOf(const ClusterSnapshot &snapshot);

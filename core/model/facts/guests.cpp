@@ -45,6 +45,12 @@ const Vm *vmOn(const Machine &machine, int id)
     return machine.vms.value ? firstWith(*machine.vms.value, &Vm::id, id) : nullptr;
 }
 
+const VmPlacement *placementOn(const Machine &machine, int id)
+{
+    const std::optional<VmPlacements> &placements = machine.placements.value;
+    return placements ? firstWith(*placements, &VmPlacement::id, id) : nullptr;
+}
+
 // A live process proves that the guest runs. `qm list`, which omits containers, is the fallback if
 // process ids cannot be read. A powered-off machine runs nothing.
 std::optional<bool> runsOn(const Machine &machine, int id, bool off,
@@ -66,14 +72,11 @@ void fillPlacement(GuestView &guest, const ClusterSnapshot &snapshot)
     for (const Machine &machine : snapshot.machines) {
         const bool better
             = freshFact(machine, machine.placements) && holdsClusterFiles(machine, snapshot);
-        // The list is const so that the loop does not detach it for every guest.
-        const VmPlacements placements = machine.placements.value.value_or(VmPlacements());
-        for (const VmPlacement &placement : placements) {
-            if (placement.id == guest.id && (guest.home.isEmpty() || (better && !fresh))) {
-                guest.home = placement.node;
-                guest.isContainer = placement.container;
-                fresh = better;
-            }
+        const bool isWanted = guest.home.isEmpty() || (better && !fresh);
+        if (const VmPlacement *placement = isWanted ? placementOn(machine, guest.id) : nullptr) {
+            guest.home = placement->node;
+            guest.isContainer = placement->container;
+            fresh = better;
         }
         if (const Vm *vm = vmOn(machine, guest.id); vm && guest.name.isEmpty()) {
             guest.name = vm->name;
@@ -281,8 +284,7 @@ bool isTemplate(int vmid, const ClusterSnapshot &snapshot)
 bool isContainer(int vmid, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
-        const VmPlacements placements = machine.placements.value.value_or(VmPlacements());
-        if (const VmPlacement *placement = firstWith(placements, &VmPlacement::id, vmid))
+        if (const VmPlacement *placement = placementOn(machine, vmid))
             return placement->container;
     }
     return false;

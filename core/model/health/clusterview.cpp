@@ -3,6 +3,7 @@
 #include "core/model/health/clusterview.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/health/healthassessment.h"
 #include "core/model/health/repairnotices.h"
 
 #include <algorithm>
@@ -24,8 +25,8 @@ bool needsSplitBrainAssistant(const ClusterView &view)
 
 const GuestView *guestOf(const ClusterView &view, int id)
 {
-    const auto it = std::ranges::find(view.guests, id, &GuestView::id);
-    return it == view.guests.end() ? nullptr : &*it;
+    const auto it = std::ranges::lower_bound(view.guests, id, {}, &GuestView::id);
+    return it == view.guests.end() || it->id != id ? nullptr : &*it;
 }
 
 const GuestView *guestWithName(const ClusterView &view, const QString &name)

@@ -14,7 +14,7 @@ namespace Core
 struct ClusterView {
     SnapshotPtr snapshot;
     Health health;
-    QList<GuestView> guests;
+    QList<GuestView> guests; // sorted by id
     QList<ReplicationView> replication;
     QList<Apart> apart; // why DRBD resources are disconnected
     QMap<int, GuestHome> homes = {}; // by guest; only for guests that were observed

@@ -10,6 +10,7 @@
 #include "core/model/health/failoverproblems.h"
 #include "core/model/health/fitproblems.h"
 #include "core/model/health/guestproblems.h"
+#include "core/model/health/healthassessment.h"
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/lostguests.h"
 #include "core/model/health/nodedifferences.h"
@@ -77,19 +78,42 @@ HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
     : m_guests(guestsOf(snapshot)), m_replication(replicationOf(snapshot)),
       m_apart(disconnectedResources(snapshot)),
       m_failures(predictSingleFailures(snapshot, m_replication, m_guests)),
-      m_risks(designRisksOf(m_failures, snapshot, m_replication)),
-      m_guestProblems(guestProblems(m_guests, snapshot))
+      m_risks(designRisksOf(m_failures, snapshot, m_replication, m_guests))
+{
+    m_guestProblems = guestProblems(m_guests, snapshot);
+    m_fitProblems = guestFitProblems(m_guests, snapshot);
+    if (std::ranges::any_of(m_fitProblems, isOpenSettingProblem))
+        m_failuresIfAccepted = predictSingleFailures(withSettingsAccepted(snapshot, m_fitProblems),
+                                                     m_replication, m_guests);
+    findOtherProblems(snapshot);
+}
+
+void HealthAssessment::advance(const ClusterSnapshot &before, const ClusterSnapshot &after)
+{
+    const QList<ReplicationView> replication = replicationOf(after);
+    if (!equalIgnoringProgress(before, after)
+        || !std::ranges::equal(m_replication, replication, {}, &ReplicationView::copies,
+                               &ReplicationView::copies)) {
+        *this = HealthAssessment(after);
+        return;
+    }
+    m_replication = replication;
+    m_apart = disconnectedResources(after);
+    for (qsizetype i = 0; i < m_guests.size(); ++i) {
+        if (const GuestView &guest = m_guests.at(i); guest.moved)
+            m_guests.replace(i, guestWithId(guest.id, after).value_or(guest));
+    }
+    findOtherProblems(after);
+}
+
+void HealthAssessment::findOtherProblems(const ClusterSnapshot &snapshot)
 {
     const ClusterKind &kind = kindOf(snapshot);
     const QList<RepairNotice> notices = repairNotices(snapshot);
     const DataHealth data = dataHealthOf(snapshot, m_replication, m_apart);
     m_goodService = kind.okServiceVerdict(okServiceVerdict(m_guests, snapshot), snapshot);
     m_goodData = data.good;
-    const Problems fit = guestFitProblems(m_guests, snapshot);
-    if (std::ranges::any_of(fit, isOpenSettingProblem))
-        m_failuresIfAccepted
-            = predictSingleFailures(withSettingsAccepted(snapshot, fit), m_replication, m_guests);
-    m_otherProblems = kind.problems(snapshot) + fit
+    m_otherProblems = kind.problems(snapshot) + m_fitProblems
         + blockedStorageProblems(m_guests, m_replication, snapshot) + data.problems
         + repairProblems(notices, snapshot) + clusterProblems(snapshot)
         + maintenanceProblems(snapshot) + designRiskProblems(m_risks) + checkProblems(snapshot)

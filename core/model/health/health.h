@@ -37,37 +37,6 @@ struct HealthContext {
     QStringList announced = {}; // the ids of the problems that have an open incident
 };
 
-// Caches the expensive part of a snapshot's health assessment. The remainder depends on the current
-// time.
-class HealthAssessment
-{
-public:
-    HealthAssessment() = default;
-    explicit HealthAssessment(const ClusterSnapshot &snapshot);
-
-    // `snapshot` must equal the assessed snapshot, except for its counters.
-    Health health(const ClusterSnapshot &snapshot, const HealthContext &context) const;
-
-    const QList<GuestView> &guests() const { return m_guests; }
-    const QList<ReplicationView> &replication() const { return m_replication; }
-    const QList<Apart> &apart() const { return m_apart; }
-
-private:
-    Problems predictedProblems(const Verdict &predicted, const AgeOf &age) const;
-
-    QList<GuestView> m_guests;
-    QList<ReplicationView> m_replication;
-    QList<Apart> m_apart;
-    QList<Prediction> m_failures;
-    // Predicted as if every unchecked setting were accepted. Empty if there is none.
-    QList<Prediction> m_failuresIfAccepted;
-    QList<Prediction> m_risks;
-    Problems m_guestProblems;
-    Problems m_otherProblems;
-    Verdict m_goodService;
-    Verdict m_goodData;
-};
-
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age = {});
 Health healthWithContext(const HealthContext &context, const ClusterSnapshot &snapshot);
 

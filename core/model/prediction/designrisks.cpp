@@ -19,9 +19,10 @@ QList<Failure> powerLossWithBmc(const NodeName &node)
 } // namespace
 
 QList<Prediction> designRisksOf(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
-                                const QList<ReplicationView> &copies)
+                                const QList<ReplicationView> &copies,
+                                const QList<GuestView> &guests)
 {
-    const FailureModel model(snapshot, copies);
+    const FailureModel model(snapshot, copies, guests);
     QList<Prediction> risks;
     bool singleLink = false;
     for (const Prediction &prediction : single) {

@@ -8,9 +8,10 @@
 // user fixes or accepts them, and never change its state.
 namespace Core
 {
-// `single` is the result of failuresOf().
+// `single` is the result of predictSingleFailures().
 QList<Prediction> designRisksOf(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
-                                const QList<ReplicationView> &copies);
+                                const QList<ReplicationView> &copies,
+                                const QList<GuestView> &guests);
 int openRiskCount(const QList<Prediction> &risks);
 
 // The subject of the risk's problem: "node-power+bmc:node1".
