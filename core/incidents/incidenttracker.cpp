@@ -88,6 +88,8 @@ void IncidentTracker::recordPredictions(const QDateTime &now)
     const QList<Prediction> &failures = m_sources.view.health.failures;
     if (m_predictions.isEmpty() || m_predictions.last().failures != failures)
         m_predictions << TimedPredictions{now, failures};
+    else // a shared list is compared without reading it
+        m_predictions.last().failures = failures;
     if (m_predictions.size() > predictionsKept)
         m_predictions.removeFirst();
 }

@@ -33,6 +33,10 @@ TopologyPanel::TopologyPanel(const Theme &theme, Selection &selection, QWidget *
     connect(m_scene, &TopologyScene::opened, this, &TopologyPanel::opened);
     connect(&selection, &Selection::changed, m_scene, &TopologyScene::setSelectedSubject);
     connect(m_whatIf, &WhatIf::endRequested, this, [this] { setWhatIf(false); });
+    connect(m_pages, &QStackedWidget::currentChanged, this, [this] {
+        if (isTree()) // it is not kept up to date while it is hidden
+            m_tree->show(m_scene->cards(), m_scene->links());
+    });
     connect(m_view, &TopologyView::zoomChanged, this, &TopologyPanel::updateButtons);
     retranslate();
 }
@@ -46,7 +50,7 @@ QToolButton *TopologyPanel::makeLinkButton(const std::function<void()> &clicked)
 
 void TopologyPanel::show(const ClusterView &view, const ClusterSource &source)
 {
-    if (m_scene->show(view, source))
+    if (m_scene->show(view, source) && isTree())
         m_tree->show(m_scene->cards(), m_scene->links());
     if (isWhatIf())
         m_whatIf->show(view, source);

@@ -111,7 +111,6 @@ private:
     Timeline *m_timeline;
     ReplicationPanel *m_replication;
     EventModel *m_events = nullptr;
-    TablePanel *m_guests = nullptr;
     QMap<QString, TablePanel *> m_tables;
     JournalPanel *m_journal;
     Configurations *m_configurations;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/guestoutages.h"
 
-#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
@@ -29,7 +28,7 @@ void GuestOutages::record(const QList<GuestView> &guests, const ClusterSnapshot 
     if (!mostReliableHaStatus(snapshot))
         return;
     for (const int id : m_hosts.keys()) {
-        if (firstWith(guests, &GuestView::id, id))
+        if (std::ranges::binary_search(guests, id, {}, &GuestView::id))
             continue;
         m_hosts.remove(id); // the guest was deleted
         m_absent.remove(id);

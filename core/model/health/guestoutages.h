@@ -32,6 +32,7 @@ public:
     explicit GuestOutages(Scope scope = Scope::GuestsThatShouldRun) : m_scope(scope) { }
 
     void record(const ClusterSnapshot &snapshot, const QDateTime &at);
+    // `guests` is sorted by id.
     void record(const QList<GuestView> &guests, const ClusterSnapshot &snapshot,
                 const QDateTime &at);
     void forgetEndedBefore(const QDateTime &time);
