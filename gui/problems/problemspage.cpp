@@ -124,8 +124,9 @@ void ProblemsPage::connectParts()
             [this] { emit manualRequested(m_list->selectedId()); });
 }
 
-void ProblemsPage::setSource(ClusterSource *source)
+void ProblemsPage::setCluster(const QString &name, ClusterSource *source)
 {
+    m_cluster = name;
     m_source = source;
     refresh();
 }
@@ -153,7 +154,7 @@ void ProblemsPage::refresh()
     if (const Core::ActionPlan *plan = m_source && m_runningPlan ? m_runningPlan() : nullptr)
         noteRunningPlan(m_problems, *plan, *m_source->snapshot());
     for (Core::TrackedProblem &tracked : m_problems)
-        insertClusterName(tracked.problem, m_source->snapshot()->clusterName);
+        insertClusterName(tracked.problem, m_cluster);
     QList<Core::ProblemRow> open;
     QList<Core::ProblemRow> accepted;
     for (const Core::ProblemRow &row : Core::problemRowsOf(withoutTracking(m_problems))) {

@@ -35,7 +35,7 @@ public:
     explicit ProblemsPage(const Theme &theme, QWidget *parent = nullptr);
     ~ProblemsPage() override;
 
-    void setSource(ClusterSource *source); // may be null
+    void setCluster(const QString &name, ClusterSource *source); // the source may be null
     // Returns null if no action is running.
     using PlanLookup = std::function<const Core::ActionPlan *()>;
     void setRunningPlanLookup(PlanLookup lookup) { m_runningPlan = std::move(lookup); }
@@ -71,6 +71,7 @@ private:
     ProblemList *m_list;
     QLabel *m_empty;
     ProblemDetails *m_details;
+    QString m_cluster;
     QPointer<ClusterSource> m_source;
     PlanLookup m_runningPlan;
     QList<Core::TrackedProblem> m_problems;

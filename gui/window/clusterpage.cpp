@@ -97,9 +97,7 @@ void ClusterPage::addPages()
         if (panel.table.rows)
             addTable(panel);
     }
-    m_guests = m_tables[QStringLiteral("guests")];
-    m_guests->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_guests->installEventFilter(this);
+    m_tables[QStringLiteral("guests")]->setSelectionMode(QAbstractItemView::ExtendedSelection);
     TablePanel &events = *m_tables[QStringLiteral("events")];
     events.setOpensAtTop();
     m_events = static_cast<EventModel *>(&events.rows());
@@ -122,8 +120,9 @@ bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
     if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
         placeInspector();
     const OpenCluster *cluster = m_clusters.current();
-    if (cluster && watched == m_guests && event->type() == QEvent::Show)
-        m_guests->rows().show(cluster->view, *cluster->source);
+    const auto *table = qobject_cast<TablePanel *>(watched);
+    if (cluster && table && event->type() == QEvent::Show)
+        table->rows().show(cluster->view, *cluster->source);
     return QWidget::eventFilter(watched, event);
 }
 
@@ -146,6 +145,7 @@ void ClusterPage::addTable(const Panel &panel)
     auto *page = new TablePage(m_theme, *panel.table.rows(this), m_selection, this);
     page->table().setStretchColumn(panel.table.filling);
     m_tables.insert(panel.id, &page->table());
+    page->table().installEventFilter(this);
     QVBoxLayout *column = vbox({{page, 1}}, 4);
     if (panel.table.buttonsFor != SubjectKind::Nothing)
         column->insertWidget(0, new RowButtons(panel.table.buttonsFor));
@@ -202,7 +202,8 @@ void ClusterPage::refresh()
     m_replayBar->setControl(cluster ? cluster->source->replay() : nullptr);
     m_events->setLog(cluster ? &cluster->log : nullptr);
     m_incidents->setCluster(m_clusters.currentName(), cluster ? cluster->source : nullptr);
-    m_problems->setSource(cluster ? cluster->source : nullptr);
+    m_problems->setCluster(cluster ? cluster->nameInCommands() : QString(),
+                           cluster ? cluster->source : nullptr);
     m_setup->show(cluster ? cluster->setup() : nullptr, cluster ? cluster->view.snapshot : nullptr);
     m_alerts->setChecks(cluster ? cluster->setupChecks : nullptr);
     if (!cluster) {
@@ -213,8 +214,7 @@ void ClusterPage::refresh()
     showVerdicts();
     m_topology.show(cluster->view, *cluster->source);
     for (const TablePanel *table : std::as_const(m_tables)) {
-        // A thousand guests take half a frame, so their table is filled when it is shown.
-        if (table != m_guests || table->isVisible())
+        if (table->isVisible()) // the others are filled when they are shown
             table->rows().show(cluster->view, *cluster->source);
     }
     m_replication->show(cluster->view, *cluster->source, &cluster->log,
@@ -246,7 +246,7 @@ void ClusterPage::showVerdicts()
     std::optional<Core::TrackedProblem> leading
         = Core::bannerProblemOf(cluster.monitor, cluster.source->now());
     if (leading)
-        insertClusterName(leading->problem, cluster.view.snapshot->clusterName);
+        insertClusterName(leading->problem, cluster.nameInCommands());
     const ActionRecord *action = m_center.runningActionOn(cluster.name);
     const auto isEffect
         = effectFilter(action ? &action->plan() : nullptr, *cluster.view.snapshot, cluster.setup());

@@ -16,6 +16,12 @@ Core::SetupChecks *OpenCluster::setup() const
                                                                                   : nullptr;
 }
 
+// A recording has no profile.
+QString OpenCluster::nameInCommands() const
+{
+    return source->replay() ? view.snapshot->clusterName : name;
+}
+
 void OpenClusters::add(const QString &name, ClusterSource &source)
 {
     if (find(name))

@@ -28,6 +28,7 @@ struct OpenCluster {
     Core::SetupChecks *setupChecks = nullptr; // lives as long as the source
 
     Core::SetupChecks *setup() const; // null if setup does not apply to this cluster
+    QString nameInCommands() const; // the name that binomectl expects
 };
 
 // The clusters that are open, in the order they were opened. Main thread.

@@ -180,7 +180,7 @@ private slots:
         Core::ClusterSnapshot cluster = SampleCluster::provenSplit();
         cluster.machines.first().jobs.value
             = Core::NodeJobs{.records = {{.intent = {Core::JobKind::Drill}}}};
-        cluster.clusterName = u"pve-ha"_s;
+        cluster.clusterName = u"corosync-name"_s; // binomectl expects the name of the profile
         const ProblemsDesk desk(cluster);
         QList<Core::Remedy> requested;
         connect(&desk.page, &ProblemsPage::remedyRequested, this,
