@@ -13,16 +13,25 @@ namespace Core
 {
 namespace
 {
-// "sdb3 S45NNA0M". A name from /dev/disk/by-id may already contain the serial number.
-QString diskWithSerial(const ZfsDisk &disk, const Machine &node)
+// "sdb3 S45NNA0M (894 GiB)". A name from /dev/disk/by-id may already contain the serial number.
+Message diskText(const ZfsDisk &disk, const Machine &node)
 {
-    const QString serial = smartDiskOf(disk, node).serial;
-    return disk.name.contains(serial) ? disk.name : QString(disk.name + u' ' + serial);
+    const SmartDisk smart = smartDiskOf(disk, node);
+    const QString name
+        = disk.name.contains(smart.serial) ? disk.name : QString(disk.name + u' ' + smart.serial);
+    MessageList details;
+    if (smart.size != Bytes())
+        details << message("%1", {smart.size});
+    if (!disk.works())
+        details << message("%1", {disk.state});
+    return details.isEmpty() ? message("%1", {name}) : Message::tr("%1 (%2)", {name, details});
 }
 
-QString diskWithState(const ZfsDisk &disk, const Machine &node)
+// A whole shelf can fail at once. The Replication page lists every disk.
+MessageList firstDisks(const MessageList &disks)
 {
-    return QStringLiteral("%1 (%2)").arg(diskWithSerial(disk, node), disk.state);
+    constexpr qsizetype most = 10;
+    return disks.size() <= most ? disks : disks.first(most) << message("%1", {QStringLiteral("…")});
 }
 
 Message dataErrorsText(const ZfsPoolReport &report)
@@ -61,13 +70,13 @@ SmartDisk smartDiskOf(const ZfsDisk &disk, const Machine &node)
 QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const Machine &node)
 {
     const QList<Argument> names{report.name, node.name.text()};
-    QStringList unreliable;
-    QStringList lost;
+    MessageList unreliable;
+    MessageList lost;
     for (const ZfsDisk &disk : report.disks) {
         if (disk.works() && disk.hasErrors())
-            unreliable << diskWithSerial(disk, node);
+            unreliable << diskText(disk, node);
         else if (!disk.works() && disk.isCacheOrSpare)
-            lost << diskWithState(disk, node);
+            lost << diskText(disk, node);
     }
     QList<PoolFault> faults;
     if (report.hasDataErrors)
@@ -78,12 +87,12 @@ QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const Machine &node
         faults << PoolFault{
             PoolState::DiskErrors,
             {VerdictState::Warning, Message::tr("Disk errors in %1 on %2", names),
-             Message::tr("read, write or checksum errors on %1", {shortList(unreliable)})}};
+             Message::tr("read, write or checksum errors on %1", {firstDisks(unreliable)})}};
     else if (!lost.isEmpty())
         faults << PoolFault{
             PoolState::DiskErrors,
             {VerdictState::Warning, Message::tr("Disk errors in %1 on %2", names),
-             Message::tr("cache or spare disks out of service: %1", {shortList(lost)})}};
+             Message::tr("cache or spare disks out of service: %1", {firstDisks(lost)})}};
     if (report.scan == ZfsScan::Resilvering)
         faults << PoolFault{PoolState::Resilvering,
                             {VerdictState::Warning, Message::tr("Pool %1 resilvering on %2", names),
@@ -95,17 +104,17 @@ Message degradationDetails(const ZfsPoolReport &report, const Machine &node)
 {
     if (report.scan == ZfsScan::Resilvering)
         return scanSummaryOf(report);
-    QStringList failed;
-    QStringList working;
+    MessageList failed;
+    MessageList working;
     for (const ZfsDisk &disk : report.disks) {
         if (!disk.works())
-            failed << diskWithState(disk, node);
+            failed << diskText(disk, node);
         else if (!disk.isCacheOrSpare)
-            working << diskWithSerial(disk, node);
+            working << diskText(disk, node);
     }
     if (failed.size() == 1 && std::ranges::any_of(report.disks, isMissingDisk))
-        return Message::tr("a disk is missing; keep these in place: %1", {shortList(working)});
-    return failed.isEmpty() ? Message() : Message::tr("affected disks: %1", {shortList(failed)});
+        return Message::tr("a disk is missing; keep these in place: %1", {firstDisks(working)});
+    return failed.isEmpty() ? Message() : Message::tr("affected disks: %1", {firstDisks(failed)});
 }
 
 Message scanSummaryOf(const ZfsPoolReport &report)

@@ -227,7 +227,7 @@ private slots:
     void aDiskIsNamedByItsSerialNumberOnlyWhileItIsPresent()
     {
         Machine node{.name = pve1, .contact = {ContactState::Connected}};
-        node.smart.value = SmartStatus{{{u"sda"_s, SmartState::Passed, u"S1"_s},
+        node.smart.value = SmartStatus{{{u"sda"_s, SmartState::Passed, u"S1"_s, Bytes{512LL << 30}},
                                         {u"sdaa"_s, SmartState::Passed, u"S2"_s},
                                         {u"nvme0n1"_s, SmartState::Passed, u"S3"_s}}};
         const QString online = u"ONLINE"_s;
@@ -238,8 +238,8 @@ private slots:
         const ZfsPoolReport mirror{
             .name = u"tank"_s,
             .disks = {{u"sda3"_s, online}, {u"6061860721600249335"_s, u"UNAVAIL"_s}}};
-        QCOMPARE(logText(degradationDetails(mirror, node)),
-                 u"a disk is missing; keep these in place: sda3 S1"_s);
+        QCOMPARE(logText(degradationDetails(mirror, node)).simplified(),
+                 u"a disk is missing; keep these in place: sda3 S1 (512 GiB)"_s);
     }
 };
 
