@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/rowdelegate.h"
 
+#include "gui/base/quietstyle.h"
 #include "gui/base/rowmodel.h"
 #include "gui/base/tabular.h"
 
@@ -75,7 +76,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         drawWrapped(*painter, room, alignment, text);
     else
         drawTabular(*painter, room, alignment, text);
-    if (option.state & QStyle::State_HasFocus && selected) {
+    if (option.state & QStyle::State_HasFocus && selected && hasKeyboardFocus(option.widget)) {
         painter->setPen(QPen(c.focus, 1));
         painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
     }

@@ -3,6 +3,7 @@
 #include "gui/failover/matrixview.h"
 
 #include "gui/base/pill.h"
+#include "gui/base/quietstyle.h"
 #include "gui/base/theme.h"
 #include "gui/failover/matrixmodel.h"
 
@@ -63,7 +64,8 @@ public:
             return;
         const auto tone = Tone(index.data(MatrixModel::MatrixToneRole).toInt());
         const QRect cell = option.rect.adjusted(cellGap, 2, -cellGap, -2);
-        const bool focused = option.state.testFlag(QStyle::State_HasFocus);
+        const bool focused
+            = option.state.testFlag(QStyle::State_HasFocus) && hasKeyboardFocus(option.widget);
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(focused ? QPen(colors.focus) : QPen(Qt::NoPen));

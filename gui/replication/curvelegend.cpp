@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/curvelegend.h"
 
+#include "gui/base/quietstyle.h"
 #include "gui/base/tabular.h"
 #include "gui/replication/curveplot.h"
 
@@ -53,7 +54,7 @@ public:
         if (entry.shown)
             drawTabular(*painter, line.translated(0, twoLines - oneLine),
                         Qt::AlignRight | Qt::AlignVCenter, entry.range);
-        if (option.state & QStyle::State_HasFocus) {
+        if (option.state & QStyle::State_HasFocus && hasKeyboardFocus(option.widget)) {
             painter->setPen(colors.focus);
             painter->drawRoundedRect(rect.adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
         }
