@@ -23246,6 +23246,10 @@
         <source>Resume failback</source>
         <translation>Reprendre le failback</translation>
     </message>
+    <message>
+        <source>Look for disk errors with “dmesg” on %1. Replace a failed disk before you resync this copy</source>
+        <translation>Cherchez des erreurs de disque avec « dmesg » sur %1. Remplacez un disque en panne avant de resynchroniser cette copie</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -24271,6 +24275,10 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>Pool %1</source>
         <translation>Pool %1</translation>
+    </message>
+    <message>
+        <source>at risk</source>
+        <translation>à risque</translation>
     </message>
 </context>
 <context>

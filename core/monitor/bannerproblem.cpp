@@ -69,8 +69,14 @@ void describeSilence(Problem &problem, const ClusterMonitor &monitor, const QDat
         return;
     const seconds silence(std::max<qint64>(1, lastContact.secsTo(now)));
     const milliseconds shown = silence < minutes(2) ? silence : floor<minutes>(silence);
-    problem.summary = Message::tr("No contact for %1", {shown});
+    const Message noContact = Message::tr("No contact for %1", {shown});
     problem.nextStep = Message::tr("%1. %2", {MessageList{known}, MessageList{problem.nextStep}});
+    // An outage that the BMCs prove says more than the silence.
+    if (problem.verdict == VerdictKind::Service)
+        problem.nextStep
+            = Message::tr("%1. %2", {MessageList{noContact}, MessageList{problem.nextStep}});
+    else
+        problem.summary = noContact;
 }
 
 std::optional<TrackedProblem> silentClusterProblem(const ClusterMonitor &monitor,

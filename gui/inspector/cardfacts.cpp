@@ -196,6 +196,16 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view,
     return {};
 }
 
+// For a chip that is too narrow for its note; empty if there is no shorter form.
+QString briefChipNote(const Core::GuestView &guest, const QString &note,
+                      const Core::SubjectStates &states)
+{
+    if (!guest.movingTo.isEmpty())
+        return QStringLiteral("→ ") + guest.movingTo.text();
+    const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id));
+    return problem && note == riskNote(*problem) ? CardText::tr("at risk") : QString();
+}
+
 // A migrating guest stays on its source node until it has arrived.
 bool isShownOn(const Core::GuestView &guest, const Core::NodeName &node, const ClusterView &view)
 {
@@ -221,11 +231,11 @@ QList<ChipFacts> guestChipsOnNode(const Core::NodeName &node, const ClusterView 
         const Tone tone = states.toneOfGuest(guest);
         const bool isDown
             = states.isDownWithNode(guest) || (guest.hosts.isEmpty() && tone == Tone::Bad);
+        const QString note = chipNote(guest, view, states);
         chips << ChipFacts{.id = guest.id,
                            .text = Core::longGuestName(guest.id, guest.name),
-                           .note = chipNote(guest, view, states),
-                           .brief
-                           = migrating ? QStringLiteral("→ ") + guest.movingTo.text() : QString(),
+                           .note = note,
+                           .brief = briefChipNote(guest, note, states),
                            .highlyAvailable = guest.highlyAvailable,
                            .tone = tone,
                            .migrating = migrating,

@@ -112,13 +112,26 @@ void describeReplicas(LinkFacts &link, const QSet<int> &guests, const QString &a
         link.caption = TopologyLinkText::tr("Age of the oldest replica: %1").arg(age);
 }
 
+// The links stay in the drawing while no node reports its jobs.
+QList<Core::GuestReplication> lastKnownJobs(const Core::ClusterSnapshot &snapshot)
+{
+    if (!Core::reportsOfFact(snapshot, &Core::Machine::guestStorage).empty())
+        return Core::replicationJobsOf(snapshot);
+    const Core::Machine *latest = nullptr;
+    for (const Core::Machine &node : snapshot.machines) {
+        if (node.guestStorage.value && (!latest || node.contact.since > latest->contact.since))
+            latest = &node;
+    }
+    return latest ? latest->guestStorage.value->copies : QList<Core::GuestReplication>();
+}
+
 QList<LinkFacts> replicaLinks(const ClusterView &view)
 {
     const QList<Core::NodeName> nodes = Core::nodesOf(*view.snapshot);
     if (nodes.size() != 2)
         return {};
     QMap<Core::NodeName, QSet<int>> guestsByTarget;
-    for (const Core::GuestReplication &job : Core::replicationJobsOf(*view.snapshot))
+    for (const Core::GuestReplication &job : lastKnownJobs(*view.snapshot))
         guestsByTarget[job.target] << job.guest;
     QList<LinkFacts> links;
     for (const Flow flow : {Flow::FromA, Flow::FromB}) {

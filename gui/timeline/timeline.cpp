@@ -185,8 +185,8 @@ void Timeline::paintGrid(QPainter &painter) const
         const qreal x = std::round(xOf(time)) + 0.5;
         painter.setPen(QPen(c.border, 1));
         painter.drawLine(QPointF(x, axis().top()), QPointF(x, axis().bottom()));
-        if (axis().right() - x < 60 || x - axis().left() < 16)
-            continue; // it would overlap "now" or the titles
+        if (axis().right() - x < 60 || x - axis().left() < 16 || time.secsTo(m_now) < 60)
+            continue; // it would overlap or repeat "now", or overlap the titles
         painter.setPen(c.muted);
         drawTabular(painter, QRectF(x - 32, axis().bottom() + 4, 64, 16),
                     Qt::AlignHCenter | Qt::AlignVCenter, Words::clockMinutes(time));

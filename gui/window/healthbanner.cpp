@@ -119,7 +119,8 @@ void HealthBanner::updateNotice()
         const Core::Problem &problem = m_leading->problem;
         const bool isUrgent = !problem.summary.isEmpty();
         // The button already offers the next step of a job.
-        const bool showsNextStep = isUrgent && problem.remedy != Core::Remedy::ResumeJob;
+        const bool showsNextStep = (isUrgent || problem.consequence.isEmpty())
+            && problem.remedy != Core::Remedy::ResumeJob;
         m_notice->show(toneOf(problem.state),
                        Core::rendered(isUrgent ? problem.summary : problem.title),
                        shortenedForBanner(

@@ -65,8 +65,16 @@ PanelBadge problemsBadge(const OpenCluster &cluster)
 
 PanelBadge incidentsBadge(const OpenCluster &cluster)
 {
-    return countBadge(
-        std::ranges::count_if(cluster.monitor.incidents().records(), awaitsAcknowledgement));
+    qsizetype count = 0;
+    Tone worst = Tone::Neutral; // an incident that has ended adds no colour
+    for (const Core::IncidentRecord &incident : cluster.monitor.incidents().records()) {
+        if (!awaitsAcknowledgement(incident))
+            continue;
+        ++count;
+        if (!incident.until.isValid())
+            worst = worse(worst, toneOf(incident.severity));
+    }
+    return {countBadge(count).text, worst};
 }
 
 PanelBadge alertsBadge(const OpenCluster &cluster)

@@ -66,17 +66,27 @@ std::optional<bool> runsOn(const Machine &machine, int id, bool off,
     return vm && vm->state != GuestState::Stopped && vm->state != GuestState::Unknown;
 }
 
+// Of two silent nodes, the one that answered last knows of a failover between them.
+bool hasBetterPlacements(const Machine &machine, const Machine &other,
+                         const ClusterSnapshot &snapshot)
+{
+    const auto isCurrent = [&snapshot](const Machine &node) {
+        return freshFact(node, node.placements) && holdsClusterFiles(node, snapshot);
+    };
+    if (isMachineReachable(machine) || isMachineReachable(other))
+        return isCurrent(machine) && !isCurrent(other);
+    return machine.contact.since > other.contact.since;
+}
+
 void fillPlacement(GuestView &guest, const ClusterSnapshot &snapshot)
 {
-    bool fresh = false;
+    const Machine *source = nullptr;
     for (const Machine &machine : snapshot.machines) {
-        const bool better
-            = freshFact(machine, machine.placements) && holdsClusterFiles(machine, snapshot);
-        const bool isWanted = guest.home.isEmpty() || (better && !fresh);
-        if (const VmPlacement *placement = isWanted ? placementOn(machine, guest.id) : nullptr) {
+        const bool isBetter = !source || hasBetterPlacements(machine, *source, snapshot);
+        if (const VmPlacement *placement = isBetter ? placementOn(machine, guest.id) : nullptr) {
             guest.home = placement->node;
             guest.isContainer = placement->container;
-            fresh = better;
+            source = &machine;
         }
         if (const Vm *vm = vmOn(machine, guest.id); vm && guest.name.isEmpty()) {
             guest.name = vm->name;

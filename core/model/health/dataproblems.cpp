@@ -176,6 +176,19 @@ void offerAttach(Problem &problem, const ReplicationView &view)
     }
 }
 
+// With “on-io-error pass_on”, DRBD marks a disk Inconsistent after an error and keeps it attached.
+void addInconsistencyAdvice(Problem &problem, const ReplicationView &view)
+{
+    for (const auto &[node, side] : view.sides.asKeyValueRange()) {
+        if (side.disk == DiskState::Inconsistent && side.peers.size() == 1
+            && side.peers.first().connection == DrbdConnection::Connected)
+            problem.nextStep = Message::tr(
+                "Look for disk errors with “dmesg” on %1. Replace a failed disk before you resync "
+                "this copy",
+                {node.text()});
+    }
+}
+
 // Also names the other resources in the same state, so that none is hidden.
 Verdict withOtherResources(const Problem &problem, const Problems &all)
 {
@@ -217,6 +230,8 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
         problem.resource = apart ? apart->resource : view.name;
         if (problem.kind == ProblemKind::DiskLost)
             offerAttach(problem, view);
+        if (problem.kind == ProblemKind::OutOfSync)
+            addInconsistencyAdvice(problem, view);
         problem.isPassing
             = problem.kind == ProblemKind::Resync && !(view.sync && view.sync->stalled);
         problems << problem;

@@ -152,8 +152,9 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
         return followsFromNetworkLoss(cause, effect);
     case ProblemKind::NodeStorage: // the probes need temporary files
         return cause.verdict == VerdictKind::Failover && effect.kind == FailoverUnknown;
-    case ClusterUnreachable:
-        return effect.state == VerdictState::Unknown;
+    case ClusterUnreachable: // it affects the service if both nodes are proven to be off
+        return effect.state == VerdictState::Unknown
+            || (cause.verdict == VerdictKind::Service && effect.kind == NodeLost);
     case NodeUnreachable:
         return lacksFactFrom(cause.node, effect)
             || (isAboutVotes(effect) && effect.node == cause.node);

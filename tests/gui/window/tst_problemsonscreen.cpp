@@ -202,6 +202,46 @@ private slots:
         QCOMPARE(screen.card(SampleCluster::node(1)).word, u"Unreachable"_s);
     }
 
+    void twoNodesThatAreProvenOffAreNamedInTheBanner()
+    {
+        Screen screen(Sample::proven());
+        Core::ClusterSnapshot off
+            = withSilentNodes(Sample::proven(), {SampleCluster::node(1), SampleCluster::node(2)},
+                              screen.source.now().addSecs(1));
+        for (const int id : {1, 2})
+            off.machines[SampleCluster::node(id)].bmc
+                = {{Core::Workstation(), {.value = Core::BmcState{Core::PowerState::Off}}}};
+        screen.source.pass(std::chrono::seconds(361));
+        screen.source.publish(off);
+        QCOMPARE(screen.banner.headline(), u"Both nodes are powered off"_s);
+        QVERIFY2(screen.banner.sentence().simplified().startsWith(u"No contact for 6 min"),
+                 qPrintable(screen.banner.sentence()));
+    }
+
+    void guestsStayWithTheNodeThatAnsweredLast()
+    {
+        for (const int last : {1, 2}) {
+            const Core::NodeName survivor = SampleCluster::node(last);
+            Core::ClusterSnapshot silent = withSilentNodes(
+                Sample::proven(), {SampleCluster::node(3 - last)}, SampleCluster::now());
+            for (Core::VmPlacement &guest : *silent.machines[survivor].placements.value)
+                guest.node = survivor;
+            Screen screen(withSilentNodes(silent, {survivor}, SampleCluster::now().addSecs(90)));
+            QVERIFY(!screen.card(survivor).chips.isEmpty());
+            QVERIFY(screen.card(SampleCluster::node(3 - last)).chips.isEmpty());
+        }
+    }
+
+    void aCopyThatFailedWhileConnectedComesWithAdvice()
+    {
+        Core::ClusterSnapshot failed = Sample::proven();
+        SampleCluster::drbd(failed, 2, 1).disk = Core::DiskState::Inconsistent;
+        SampleCluster::drbd(failed, 1, 1).peers.first().disk = Core::DiskState::Inconsistent;
+        const Screen screen(failed);
+        QVERIFY2(screen.banner.sentence().contains(u"“dmesg” on node2"),
+                 qPrintable(screen.banner.sentence()));
+    }
+
     void theLastStateNamesAnEarlierFailure()
     {
         Screen screen(SampleCluster::fencedNode2());
@@ -247,6 +287,10 @@ private slots:
         QCOMPARE(screen.card(Testing::pve1).tone, Tone::Warning);
         QCOMPARE(screen.card(Testing::pve1).pools.value(0).brief, u"Degraded"_s);
         QCOMPARE(screen.card(Testing::pve2).chips.value(0).tone, Tone::Warning);
+
+        screen.source.publish(
+            withSilentNodes(degraded, {Testing::pve1, Testing::pve2}, screen.source.now()));
+        QCOMPARE(screen.labels(Replication, Tone::Unknown), QStringList{u"← Replicas unknown"_s});
     }
 
 private:

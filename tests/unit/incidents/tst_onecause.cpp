@@ -217,6 +217,9 @@ private slots:
         QCOMPARE(health.service.state, VerdictState::Bad);
         QCOMPARE(logText(health.service.headline), u"Both nodes are powered off"_s);
         QCOMPARE(health.problems.first().remedy, Remedy::StartCluster);
+        for (const Problem &problem : health.problems.sliced(1))
+            QVERIFY2(problem.isAdvice() || !problem.explainedBy.isEmpty(),
+                     qPrintable(problem.id()));
         QCOMPARE(cluster.messages.size(), 1);
         cluster.show(snapshot, 300);
         QCOMPARE(cluster.messages, QStringList{u"opened Both nodes are powered off"_s});
