@@ -18,6 +18,7 @@ namespace Gui
 namespace
 {
 constexpr const char *keyboardFocusProperty = "keyboardFocus";
+constexpr const char *suspendedFrameProperty = "suspendedFocusFrame";
 
 void paintFieldFrame(QPainter &painter, const QStyleOption &option)
 {
@@ -81,8 +82,12 @@ bool QuietStyle::eventFilter(QObject *watched, QEvent *event)
         const bool isByKey = focus->reason() == Qt::TabFocusReason
             || focus->reason() == Qt::BacktabFocusReason
             || focus->reason() == Qt::ShortcutFocusReason;
-        if (!isTemporary(focus->reason()))
-            setStyleProperty(*widget, keyboardFocusProperty, focus->gotFocus() && isByKey);
+        // The focus may never return: a command of the palette can give it to another widget.
+        const bool isFramed = isTemporary(focus->reason())
+            ? hasKeyboardFocus(widget) || widget->property(suspendedFrameProperty).toBool()
+            : focus->gotFocus() && isByKey;
+        widget->setProperty(suspendedFrameProperty, focus->lostFocus() && isFramed);
+        setStyleProperty(*widget, keyboardFocusProperty, focus->gotFocus() && isFramed);
     }
     return false;
 }

@@ -130,6 +130,11 @@ void TstTheme::onlyTheKeyboardDrawsAFocusFrame()
     QVERIFY(!isFramed());
     QTest::keyClick(field, Qt::Key_Tab);
     QVERIFY(isFramed());
+
+    field->setFocus(Qt::ActiveWindowFocusReason); // as when a dialog opens
+    QVERIFY(!isFramed());
+    list->setFocus(Qt::ActiveWindowFocusReason);
+    QVERIFY(isFramed());
 }
 
 BINOME_TEST(TstTheme)
