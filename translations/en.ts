@@ -686,10 +686,10 @@
 <context>
     <name>Gui::LinkFacts</name>
     <message numerus="yes">
-        <source>%1 of %n replica(s) at risk</source>
+        <source>%n replica(s) at risk</source>
         <translation>
-            <numerusform>%1 of %n replica at risk</numerusform>
-            <numerusform>%1 of %n replicas at risk</numerusform>
+            <numerusform>%n replica at risk</numerusform>
+            <numerusform>%n replicas at risk</numerusform>
         </translation>
     </message>
     <message numerus="yes">

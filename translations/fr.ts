@@ -28215,10 +28215,10 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <translation>Lien %1 inconnu</translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %n replica(s) at risk</source>
+        <source>%n replica(s) at risk</source>
         <translation>
-            <numerusform>Réplica menacé&#xa0;: %1 sur %n</numerusform>
-            <numerusform>Réplicas menacés&#xa0;: %1 sur %n</numerusform>
+            <numerusform>%n réplica menacé</numerusform>
+            <numerusform>%n réplicas menacés</numerusform>
         </translation>
     </message>
     <message>

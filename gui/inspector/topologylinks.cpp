@@ -102,8 +102,7 @@ void describeReplicas(LinkFacts &link, const QSet<int> &guests, const QString &a
     link.toneA = link.toneB = link.tone;
     const int count = int(guests.size());
     if (faulty > 0)
-        link.label
-            = TopologyLinkText::tr("%1 of %n replica(s) at risk", nullptr, count).arg(faulty);
+        link.label = TopologyLinkText::tr("%n replica(s) at risk", nullptr, faulty);
     else if (link.tone == Tone::Unknown)
         link.label = TopologyLinkText::tr("Replicas unknown");
     else

@@ -283,7 +283,7 @@ private slots:
         QCOMPARE(screen.labels(ClusterNetwork, Tone::Warning),
                  QStringList{u"Cluster link 1 down"_s});
         QCOMPARE(screen.labels(Replication, Tone::Warning),
-                 QStringList{u"← 1 of 1 replica(s) at risk"_s});
+                 QStringList{u"← 1 replica(s) at risk"_s});
         QCOMPARE(screen.card(Testing::pve1).tone, Tone::Warning);
         QCOMPARE(screen.card(Testing::pve1).pools.value(0).brief, u"Degraded"_s);
         QCOMPARE(screen.card(Testing::pve2).chips.value(0).tone, Tone::Warning);
