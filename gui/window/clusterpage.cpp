@@ -119,9 +119,9 @@ bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
         placeInspector();
-    const OpenCluster *cluster = m_clusters.current();
     const auto *table = qobject_cast<TablePanel *>(watched);
-    if (cluster && table && event->type() == QEvent::Show)
+    if (const auto *cluster
+        = table && event->type() == QEvent::Show ? m_clusters.current() : nullptr)
         table->rows().show(cluster->view, *cluster->source);
     return QWidget::eventFilter(watched, event);
 }

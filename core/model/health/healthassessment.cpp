@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/healthassessment.h"
+
+#include "core/model/facts/firstof.h"
+#include "core/model/health/checkproblems.h"
+#include "core/model/health/clusterproblems.h"
+#include "core/model/health/dataproblems.h"
+#include "core/model/health/diskproblems.h"
+#include "core/model/health/failoverproblems.h"
+#include "core/model/health/fitproblems.h"
+#include "core/model/health/guestproblems.h"
+#include "core/model/health/jobproblems.h"
+#include "core/model/health/lostguests.h"
+#include "core/model/health/nodedifferences.h"
+#include "core/model/health/nodeproblems.h"
+#include "core/model/health/problemfixes.h"
+#include "core/model/health/problemlinks.h"
+#include "core/model/health/problemverdict.h"
+#include "core/model/health/resourcedependencies.h"
+#include "core/model/health/savedwrites.h"
+#include "core/model/health/storageproblems.h"
+#include "core/model/health/unconfirmedproblems.h"
+#include "core/model/health/verdicts.h"
+#include "core/model/prediction/clusterkind.h"
+#include "core/model/prediction/designrisks.h"
+#include "core/model/prediction/nextfailure.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace Core
+{
+namespace
+{
+// Jobs, pools and repairs fail independently, so the reason lists those not in the headline.
+Verdict withOtherDataProblems(Verdict data, const Problems &problems)
+{
+    using enum ProblemKind;
+    constexpr std::array independent{
+        Replica,          Pool,      DiskFailing, ProblemKind::NodeStorage,
+        RepairUnfinished, SavedCopy, RepairNotice};
+    MessageList named{data.headline};
+    for (const Problem &problem : problems) {
+        const Message &headline = problem.wording ? problem.wording->headline : problem.title;
+        if (std::ranges::count(independent, problem.kind) == 0
+            || problem.verdict != VerdictKind::Data || named.contains(headline))
+            continue;
+        named << headline;
+        data.reason = data.reason.isEmpty()
+            ? headline
+            : message("%1 · %2", {MessageList{data.reason}, MessageList{headline}});
+        addEvidence(data.evidence, problem.evidence);
+    }
+    return data;
+}
+} // namespace
+
+HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
+    : m_guests(guestsOf(snapshot)), m_replication(replicationOf(snapshot)),
+      m_apart(disconnectedResources(snapshot)),
+      m_failures(predictSingleFailures(snapshot, m_replication, m_guests)),
+      m_risks(designRisksOf(m_failures, snapshot, m_replication, m_guests))
+{
+    m_guestProblems = guestProblems(m_guests, snapshot);
+    m_fitProblems = guestFitProblems(m_guests, snapshot);
+    if (std::ranges::any_of(m_fitProblems, isOpenSettingProblem))
+        m_failuresIfAccepted = predictSingleFailures(withSettingsAccepted(snapshot, m_fitProblems),
+                                                     m_replication, m_guests);
+    findOtherProblems(snapshot);
+}
+
+void HealthAssessment::advance(const ClusterSnapshot &before, const ClusterSnapshot &after)
+{
+    const QList<ReplicationView> replication = replicationOf(after);
+    if (!equalIgnoringProgress(before, after)
+        || !std::ranges::equal(m_replication, replication, {}, &ReplicationView::copies,
+                               &ReplicationView::copies)) {
+        *this = HealthAssessment(after);
+        return;
+    }
+    m_replication = replication;
+    m_apart = disconnectedResources(after);
+    for (qsizetype i = 0; i < m_guests.size(); ++i) {
+        if (const GuestView &guest = m_guests.at(i); guest.moved)
+            m_guests.replace(i, guestWithId(guest.id, after).value_or(guest));
+    }
+    findOtherProblems(after);
+}
+
+void HealthAssessment::findOtherProblems(const ClusterSnapshot &snapshot)
+{
+    const ClusterKind &kind = kindOf(snapshot);
+    const QList<RepairNotice> notices = repairNotices(snapshot);
+    const DataHealth data = dataHealthOf(snapshot, m_replication, m_apart);
+    m_goodService = kind.okServiceVerdict(okServiceVerdict(m_guests, snapshot), snapshot);
+    m_goodData = data.good;
+    m_otherProblems = kind.problems(snapshot) + m_fitProblems
+        + blockedStorageProblems(m_guests, m_replication, snapshot) + data.problems
+        + repairProblems(notices, snapshot) + clusterProblems(snapshot)
+        + maintenanceProblems(snapshot) + designRiskProblems(m_risks) + checkProblems(snapshot)
+        + nodeStorageProblems(snapshot) + savedWritesProblems(snapshot)
+        + unbootableDiskProblems(snapshot) + nodeDifferenceProblems(snapshot);
+}
+
+// Unchecked settings have their own problems, and must not hide another missing fact.
+Problems HealthAssessment::predictedProblems(const Verdict &predicted, const AgeOf &age) const
+{
+    if (m_failuresIfAccepted.isEmpty())
+        return failoverProblems(m_failures, predicted, m_guests);
+    return failoverProblems(m_failuresIfAccepted, failoverVerdict(m_failuresIfAccepted, age),
+                            m_guests);
+}
+
+Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthContext &context) const
+{
+    const Verdict predicted = failoverVerdict(m_failures, context.age, openRiskCount(m_risks));
+    Problems problems = m_guestProblems + lostQuorumProblems(snapshot, context.now)
+        + predictedProblems(predicted, context.age) + nodeProblems(snapshot, m_guests, context.now)
+        + m_otherProblems + context.remembered;
+    keepUnconfirmedProblems(problems, context, snapshot);
+    addNetworkLosses(problems, m_guests, snapshot);
+    countGuestsOfLostNodes(problems, m_guests, snapshot);
+    addResourceDependencies(problems, m_guests, snapshot);
+    addDefaultFixes(problems);
+    applyJobs(problems, snapshot);
+    Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
+                  .data = withOtherDataProblems(
+                      worstProblemVerdict(problems, VerdictKind::Data, m_goodData), problems),
+                  .nextFailure = worstProblemVerdict(problems, VerdictKind::Failover, predicted),
+                  .failures = m_failures,
+                  .designRisks = m_risks};
+    linkProblems(problems);
+    applyAcceptances(problems, context.acceptances, context.now);
+    std::ranges::stable_sort(problems, std::ranges::greater(), [](const Problem &problem) {
+        return std::pair(rank(problem.state), problem.explainedBy.isEmpty());
+    });
+    health.problems = problems;
+    return health;
+}
+} // namespace Core
