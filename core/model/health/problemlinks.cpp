@@ -144,6 +144,13 @@ bool followsFromNetworkLoss(const Problem &loss, const Problem &effect)
             && (effect.kind == ProblemKind::NodeUnreachable || isAboutVotes(effect)));
 }
 
+// The silence affects the service only if both nodes are proven to be off.
+bool followsFromSilence(const Problem &silence, const Problem &effect)
+{
+    return effect.state == VerdictState::Unknown
+        || (silence.verdict == VerdictKind::Service && effect.kind == ProblemKind::NodeLost);
+}
+
 bool followsFromCause(const Problem &cause, const Problem &effect)
 {
     using enum ProblemKind;
@@ -152,9 +159,8 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
         return followsFromNetworkLoss(cause, effect);
     case ProblemKind::NodeStorage: // the probes need temporary files
         return cause.verdict == VerdictKind::Failover && effect.kind == FailoverUnknown;
-    case ClusterUnreachable: // it affects the service if both nodes are proven to be off
-        return effect.state == VerdictState::Unknown
-            || (cause.verdict == VerdictKind::Service && effect.kind == NodeLost);
+    case ClusterUnreachable:
+        return followsFromSilence(cause, effect);
     case NodeUnreachable:
         return lacksFactFrom(cause.node, effect)
             || (isAboutVotes(effect) && effect.node == cause.node);
