@@ -27,7 +27,7 @@ std::string list(const Attributes &attributes)
 }
 
 // The attributes, including the name, are sorted by key, as PVE writes them.
-std::string deviceText(const std::string &name, Attributes attributes)
+std::string deviceText(const std::string &name, const Attributes &attributes)
 {
     std::string text;
     bool named = false;
