@@ -19,7 +19,7 @@ std::string lines(const Attributes &attributes)
 {
     std::string text;
     for (const auto &[key, value] : attributes)
-        text += key + "=" + value + "\n";
+        text.append(key).append("=").append(value).append("\n");
     return text;
 }
 
