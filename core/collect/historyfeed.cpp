@@ -34,7 +34,7 @@ void HistoryFeed::sample()
     };
     const QList<SeriesValue> values = m_sampler.sample(*m_store.current(), answeredAt, now);
     if (!values.isEmpty())
-        m_history.add(second, values);
+        m_history.addLater(second, values);
 }
 
 namespace

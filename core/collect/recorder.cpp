@@ -17,20 +17,20 @@ class Recorder::Writer : public QObject
 {
 public:
     Writer(QString folder, RecordingHeader header, RecorderLimits limits, Recorder *owner)
-        : m_folder(std::move(folder)), m_header(std::move(header)), m_limits(limits),
-          m_owner(owner), m_flusher(this)
+        : m_folder(std::move(folder)), m_header(std::move(header)), m_limits(limits), m_owner(owner)
     {
-        m_flusher.setInterval(m_limits.maintenanceInterval);
-        connect(&m_flusher, &QTimer::timeout, this, [this] {
-            if (m_recording) {
-                failOnError(m_recording->flush());
-                m_file.flush();
-            }
-            thinOneFile();
-        });
     }
 
-    void begin() { m_flusher.start(); }
+    void maintain()
+    {
+        if (m_ended)
+            return;
+        if (m_recording) {
+            failOnError(m_recording->flush());
+            m_file.flush();
+        }
+        thinOneFile();
+    }
     void add(const Record &record, const QDateTime &now)
     {
         if (m_ended)
@@ -109,7 +109,6 @@ private:
     {
         if (std::exchange(m_ended, true))
             return;
-        m_flusher.stop();
         emit m_owner->failed(error);
     }
 
@@ -117,7 +116,6 @@ private:
     const RecordingHeader m_header;
     const RecorderLimits m_limits;
     Recorder *m_owner;
-    QTimer m_flusher;
     QFile m_file;
     std::unique_ptr<RecordingWriter> m_recording;
     std::chrono::milliseconds m_offset{0}; // the start of the current file
@@ -133,12 +131,13 @@ Recorder::Recorder(QString folder, RecordingHeader header, const Clock &clock,
     : QObject(parent), m_clock(clock), m_started(header.started),
       m_writer(new Writer(std::move(folder), std::move(header), limits, this))
 {
-    m_handOver.setInterval(500);
-    m_handOver.setSingleShot(true);
-    connect(&m_handOver, &QTimer::timeout, this, &Recorder::postRecordsToWriter);
+    connect(&m_handOver, &QTimer::timeout, this, [this] {
+        postRecordsToWriter();
+        QMetaObject::invokeMethod(m_writer, [writer = m_writer] { writer->maintain(); });
+    });
+    m_handOver.start(limits.maintenanceInterval);
     m_thread.setObjectName(QStringLiteral("recorder"));
     m_writer->moveToThread(&m_thread);
-    connect(&m_thread, &QThread::started, m_writer, [writer = m_writer] { writer->begin(); });
     connect(&m_thread, &QThread::finished, m_writer, &QObject::deleteLater);
     m_thread.start();
 }
@@ -174,8 +173,6 @@ void Recorder::post(Record record)
     const QDateTime now = m_clock.now();
     record.at = std::chrono::milliseconds(m_started.msecsTo(now));
     m_due.emplace_back(now, std::move(record));
-    if (!m_handOver.isActive())
-        m_handOver.start();
 }
 
 void Recorder::postRecordsToWriter()

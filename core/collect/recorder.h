@@ -51,8 +51,8 @@ private:
 
     const Clock &m_clock;
     const QDateTime m_started;
-    // Passed to the writer thread twice a second, because waking it for every result costs more
-    // than writing.
+    // Passed to the writer thread just before each flush, because waking it for every result costs
+    // more than writing.
     PendingRecords m_due;
     QTimer m_handOver;
     QThread m_thread;

@@ -19,6 +19,7 @@ namespace
 // The write interval of each tier, in seconds of sample time. A crash loses at most this much.
 constexpr std::array<qint64, historyTiers.size()> tierWriteIntervals{60, 300, 300, 300};
 constexpr qint64 historyPruneInterval = 600;
+constexpr qint64 sampleBatch = 15; // seconds; divides the write intervals, so it delays no write
 constexpr qint64 longestSilence = 60; // the longest gap within one observed period, in seconds
 
 // Builds a query's points from the chunks of one tier. Each point merges `merged` slots (lowest
@@ -66,6 +67,7 @@ History::History(QString path, HistoryLimits limits, QObject *parent)
 History::~History()
 {
     m_reading.end([this] { m_read.close(); });
+    postWaitingSamples();
     m_writing.end([this] {
         static_cast<void>(writeAll());
         m_written.close();
@@ -116,6 +118,23 @@ void History::extendMonitoredPeriod(qint64 at)
         m_watched.from = at;
     }
     m_watched.to = at;
+}
+
+Expected<void> History::addSample(qint64 at, const QList<SeriesValue> &values)
+{
+    if (const Expected<void> ready = checkUsable(); !ready)
+        return ready;
+    const HistoryTail::Stored stored = [this](const SeriesKey &key, int tier, qint64 start) {
+        const auto chunks = m_written.chunks(key, tier, start, start);
+        return chunks && chunks->contains(start)
+            ? std::optional(chunks->value(start, {tier, start}))
+            : std::nullopt;
+    };
+    for (const SeriesValue &value : values)
+        m_tail.add(at, value, stored);
+    m_newest = at;
+    extendMonitoredPeriod(at);
+    return writeDueTiers(at);
 }
 
 Expected<void> History::writeDueTiers(qint64 at)
@@ -208,27 +227,40 @@ QFuture<Expected<void>> History::open()
     return m_writing.run([this] { return openForWriting(); });
 }
 
+QFuture<Expected<void>> History::postWaitingSamples()
+{
+    const QMutexLocker lock(&m_mutex);
+    if (m_waiting.isEmpty())
+        return QtFuture::makeReadyFuture(Expected<void>());
+    return m_writing.run([this, samples = std::exchange(m_waiting, {})] {
+        Expected<void> done;
+        for (const auto &[at, values] : samples) {
+            if (const Expected<void> added = addSample(at, values); !added)
+                done = added;
+        }
+        return done;
+    });
+}
+
 QFuture<Expected<void>> History::add(qint64 at, const QList<SeriesValue> &values)
 {
-    return m_writing.run([this, at, values]() -> Expected<void> {
-        if (const Expected<void> ready = checkUsable(); !ready)
-            return ready;
-        const auto stored = [this](const SeriesKey &key, int tier, qint64 start) {
-            const auto chunks = m_written.chunks(key, tier, start, start);
-            return chunks && chunks->contains(start)
-                ? std::optional(chunks->value(start, {tier, start}))
-                : std::nullopt;
-        };
-        for (const SeriesValue &value : values)
-            m_tail.add(at, value, stored);
-        m_newest = at;
-        extendMonitoredPeriod(at);
-        return writeDueTiers(at);
-    });
+    postWaitingSamples();
+    return m_writing.run([this, at, values] { return addSample(at, values); });
+}
+
+void History::addLater(qint64 at, const QList<SeriesValue> &values)
+{
+    QMutexLocker lock(&m_mutex);
+    m_waiting.emplace_back(at, values);
+    const bool isBatchComplete = at / sampleBatch != m_waiting.first().first / sampleBatch;
+    lock.unlock();
+    if (isBatchComplete)
+        postWaitingSamples();
 }
 
 QFuture<Expected<void>> History::flush()
 {
+    postWaitingSamples();
     return m_writing.run([this] { return writeAll(); });
 }
 
@@ -247,14 +279,16 @@ QFuture<Expected<qint64>> History::bytes()
 
 QFuture<Expected<HistoryResult>> History::query(const HistoryQuery &query)
 {
-    return m_reading.run([this, query] {
+    return m_reading.run([this, query, added = postWaitingSamples()]() mutable {
+        added.waitForFinished();
         return openForReading().and_then([&] { return runHistoryQuery(query); });
     });
 }
 
 QFuture<Expected<QList<SeriesKey>>> History::series()
 {
-    return m_reading.run([this] {
+    return m_reading.run([this, added = postWaitingSamples()]() mutable {
+        added.waitForFinished();
         return openForReading().and_then([this] { return m_read.series(); }).map([this](auto keys) {
             for (const SeriesKey &key : m_tail.series()) {
                 if (!keys.contains(key))

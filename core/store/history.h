@@ -32,6 +32,9 @@ public:
     // the file within a minute. Fails with Storage if a scheduled write failed, which leaves a gap
     // for that minute.
     QFuture<Expected<void>> add(qint64 at, const QList<SeriesValue> &values);
+    // The same, but the writer is woken only every few seconds or by a query, because waking it
+    // costs more than adding. A failure is reported by failed() alone.
+    void addLater(qint64 at, const QList<SeriesValue> &values);
     QFuture<Expected<void>> flush(); // writes everything to the file now
     // At most query.points per series, from the finest tier that still covers the range.
     QFuture<Expected<HistoryResult>> query(const HistoryQuery &query);
@@ -47,7 +50,10 @@ signals:
     void quarantined(const QString &file); // a damaged file was replaced by a new one
 
 private:
+    using Samples = QList<std::pair<qint64, QList<SeriesValue>>>;
     Expected<void> checkUsable() const;
+    QFuture<Expected<void>> postWaitingSamples();
+    Expected<void> addSample(qint64 at, const QList<SeriesValue> &values);
     Expected<void> openForWriting();
     Expected<void> acquireWriterLock();
     void extendMonitoredPeriod(qint64 at);
@@ -62,6 +68,7 @@ private:
     HistoryTail m_tail;
     mutable QMutex m_mutex;
     std::optional<Error> m_unusable; // guarded by m_mutex
+    Samples m_waiting; // guarded by m_mutex
     // The time of the newest added value, which is in the past during a replay; 0 before the first
     // value.
     std::atomic<qint64> m_newest = 0;

@@ -290,7 +290,8 @@ void TstRecording::recorderReportsAnUnusableFolder()
     QTemporaryDir folder;
     QFile file(folder.filePath(u"file"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
-    Recorder recorder(file.fileName() + u"/under"_s, header(), clock);
+    Recorder recorder(file.fileName() + u"/under"_s, header(), clock,
+                      {.maintenanceInterval = 10ms});
     QList<Error> errors;
     connect(&recorder, &Recorder::failed, this, [&](const Error &error) { errors << error; });
     recorder.add(std::get<ProbeResult>(answer(0ms, "x").what));

@@ -65,6 +65,7 @@ private slots:
     void theTierFitsTheRange_data();
     void theTierFitsTheRange();
     void theNewestSampleIsAvailableAtOnce();
+    void aWaitingSampleIsSeenAndKept();
     void gapsArePreserved();
     void extremesAreKept();
     void pointCountIsLimited();
@@ -142,6 +143,30 @@ void TstHistory::theNewestSampleIsAvailableAtOnce()
     fill(history, noon, 3);
     const QList<HistoryPoint> expected{{noon, 0, 0, 0}, {noon + 1, 1, 1, 1}, {noon + 2, 2, 2, 2}};
     QCOMPARE(points(history, noon, noon + 3), expected);
+}
+
+void TstHistory::aWaitingSampleIsSeenAndKept()
+{
+    const Folder folder;
+    constexpr int seconds = 100; // several batches and one write
+    {
+        History history(folder.file());
+        QVERIFY(awaitHistoryResult(history.open()));
+        history.addLater(noon, {{key(), 0}});
+        QCOMPARE(awaitHistoryResult(history.series())->size(), 1);
+        for (int second = 1; second < seconds; ++second) {
+            history.addLater(noon + second, {{key(), double(second)}});
+            if (second % 23 == 0)
+                QCOMPARE(points(history, noon, noon + seconds).size(), second + 1);
+        }
+    }
+    History reopened(folder.file());
+    QVERIFY(awaitHistoryResult(reopened.open()));
+    reopened.addLater(noon + seconds, {{key(), seconds}});
+    const QList<HistoryPoint> all = points(reopened, noon, noon + seconds + 1);
+    QCOMPARE(all.size(), seconds + 1);
+    for (const HistoryPoint &point : all)
+        QCOMPARE(point.mean, float(point.at - noon));
 }
 
 void TstHistory::gapsArePreserved()
