@@ -25,8 +25,9 @@ int valuesPerSlot(int tier)
 void putFloat(QByteArray &bytes, qsizetype index, qsizetype count, float value)
 {
     const auto bits = std::bit_cast<quint32>(value);
+    char *const data = bytes.data();
     for (int plane = 0; plane < planes; ++plane)
-        bytes[plane * count + index] = char((bits >> (8 * plane)) & 0xff);
+        data[plane * count + index] = char((bits >> (8 * plane)) & 0xff);
 }
 
 float getFloat(const QByteArray &bytes, qsizetype index, qsizetype count)

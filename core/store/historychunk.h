@@ -5,6 +5,7 @@
 #include "core/store/historyseries.h"
 
 #include <optional>
+#include <vector>
 
 namespace Core
 {
@@ -37,6 +38,7 @@ private:
     };
     int m_tier;
     qint64 m_start;
-    std::array<Slot, slotsPerChunk> m_slots{};
+    // Not an array: QHash reserves room for many more values than it holds.
+    std::vector<Slot> m_slots = std::vector<Slot>(slotsPerChunk);
 };
 } // namespace Core

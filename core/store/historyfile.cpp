@@ -107,17 +107,16 @@ Expected<qint64> HistoryFile::idOf(const SeriesKey &key, Access access)
 
 Expected<void> HistoryFile::write(const QList<std::pair<SeriesKey, HistoryChunk>> &chunks)
 {
-    const Expected<void> written = m_sqlite.transaction([&] {
-        Expected<void> done;
-        for (auto item = chunks.cbegin(); done && item != chunks.cend(); ++item) {
-            done = idOf(item->first, Access::Write).and_then([&](qint64 id) {
-                const HistoryChunk &chunk = item->second;
-                return m_sqlite.run(
-                    QStringLiteral("INSERT OR REPLACE INTO chunk VALUES(?, ?, ?, ?)"),
-                    {id, chunk.tier(), chunk.start(), chunk.encoded()});
-            });
+    const Expected<void> written = m_sqlite.transaction([&]() -> Expected<void> {
+        QList<QVariantList> rows;
+        for (const auto &[key, chunk] : chunks) {
+            const Expected<qint64> id = idOf(key, Access::Write);
+            if (!id)
+                return tl::unexpected(id.error());
+            rows << QVariantList{*id, chunk.tier(), chunk.start(), chunk.encoded()};
         }
-        return done;
+        return m_sqlite.runForEach(
+            QStringLiteral("INSERT OR REPLACE INTO chunk VALUES(?, ?, ?, ?)"), rows);
     });
     if (!written)
         m_ids.clear(); // the ids assigned in this transaction are no longer valid

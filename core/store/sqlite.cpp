@@ -120,6 +120,20 @@ Expected<void> Sqlite::run(const QString &sql, const QVariantList &values)
     return read(sql, values, {});
 }
 
+Expected<void> Sqlite::runForEach(const QString &sql, const QList<QVariantList> &rows)
+{
+    QSqlQuery query(QSqlDatabase::database(m_connection));
+    if (!query.prepare(sql))
+        return sqlFailure(query.lastError());
+    for (const QVariantList &values : rows) {
+        for (int position = 0; position < values.size(); ++position)
+            query.bindValue(position, values[position]);
+        if (!query.exec())
+            return sqlFailure(query.lastError());
+    }
+    return {};
+}
+
 Expected<qint64> Sqlite::number(const QString &sql, const QVariantList &values)
 {
     qint64 first = 0;

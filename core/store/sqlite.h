@@ -39,6 +39,7 @@ public:
     Expected<void> ensureSchema(const char *newer, std::initializer_list<const char *> statements);
     // `values` are bound to the question marks.
     Expected<void> run(const QString &sql, const QVariantList &values = {});
+    Expected<void> runForEach(const QString &sql, const QList<QVariantList> &rows); // parses once
     // For a query that returns at most one row; 0 if it returns none.
     Expected<qint64> number(const QString &sql, const QVariantList &values = {});
     using LineHandler = std::function<void(const QSqlQuery &row)>;
