@@ -17,6 +17,8 @@ Q_LOGGING_CATEGORY(lcGui, "binome.gui", QtInfoMsg)
 
 QByteArray redacted(const QByteArray &text)
 {
+    if (text.isEmpty()) // as the error output of most probes is
+        return text;
     // Converting through Latin-1 preserves every byte, whatever the tool's encoding. Quotation
     // marks are kept so that XML attributes stay valid; an unclosed quote extends to the end of its
     // line. sudo's "a password is required" contains no secret. A space counts as a separator only

@@ -229,6 +229,7 @@ bool MachineProbes::isProbeEnabled(const ProbeId &probe) const
 // Rule 26: a probe is not started while its last run may be alive. Built-in probes are harmless.
 void MachineProbes::updateBlockedProbes()
 {
+    m_haveAllReplied = false;
     QSet<ProbeId> probesToBlock = m_possiblyRunning;
     probesToBlock.removeIf(isBuiltInProbe);
     for (const auto &schedule : m_schedules) {
@@ -366,7 +367,6 @@ void MachineProbes::pingOneReader()
     }
 }
 
-// Called after each result, so it copies nothing.
 template <typename F> bool MachineProbes::allActiveProbes(F predicate) const
 {
     return std::all_of(m_schedules.cbegin(), m_schedules.cend(), [&](const auto &schedule) {
@@ -379,9 +379,11 @@ template <typename F> bool MachineProbes::allActiveProbes(F predicate) const
 
 bool MachineProbes::haveAllReplied() const
 {
-    return m_facts && allActiveProbes([this](const Probe &probe) {
-               return m_answered.contains(probe.id) || m_possiblyRunning.contains(probe.id);
-           });
+    const auto hasReplied = [this](const Probe &probe) {
+        return m_answered.contains(probe.id) || m_possiblyRunning.contains(probe.id);
+    };
+    m_haveAllReplied = m_facts && (m_haveAllReplied || allActiveProbes(hasReplied));
+    return m_haveAllReplied;
 }
 
 QList<Probe> MachineProbes::probes() const

@@ -75,6 +75,7 @@ private:
     QHash<ProbeId, const Provider *> m_providers; // the owner of each probe
     std::vector<std::unique_ptr<ProbeSchedule>> m_schedules;
     QSet<ProbeId> m_answered; // probes that have replied on the current connection
+    mutable bool m_haveAllReplied = false; // cached until the active probes change
     QSet<ProbeId> m_deviceProbes; // probes that open block devices
     int m_slowdown = 1; // multiplies the intervals on a machine without Perl
     bool m_deviceProbesSuspended = false;
