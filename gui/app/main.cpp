@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/endsignals.h"
+#include "core/base/freedmemory.h"
 #include "core/base/paths.h"
 #include "core/base/terminal.h"
 #include "core/config/oneinstance.h"
@@ -79,6 +80,7 @@ int main(int argc, char **argv)
     }
     Core::keepProgramLog();
     Gui::enableCrashReports();
+    Core::releaseFreedMemoryPeriodically(&program);
     // Exits directly: quit() would ask the windows, and no user may be there to answer.
     Core::onEndSignal([] { QCoreApplication::exit(); });
     Core::OneInstance instance(Core::profileFolder());

@@ -3,18 +3,15 @@
 #include "core/ctl/commands/watch.h"
 
 #include "core/base/endsignals.h"
+#include "core/base/freedmemory.h"
 #include "core/ctl/console.h"
 #include "core/ctl/language.h"
 #include "core/watch/heartbeat.h"
 #include "core/watch/watcher.h"
 
 #include <QCoreApplication>
-#include <QTimer>
 
 #include <sys/resource.h>
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
 
 namespace Ctl
 {
@@ -33,21 +30,11 @@ void raiseOpenFileLimit()
     ::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-// glibc keeps the freed pages in the middle of its heap, so each peak would stay resident.
-void releaseFreedMemory()
-{
-#ifdef __GLIBC__
-    ::malloc_trim(0);
-#endif
-}
-
 int runWatcher(const Watch::WatchConfig &config)
 {
     raiseOpenFileLimit();
-    QTimer memoryRelease;
-    memoryRelease.callOnTimeout(releaseFreedMemory);
-    memoryRelease.start(std::chrono::minutes(1));
     Watch::Watcher watcher(config);
+    releaseFreedMemoryPeriodically(&watcher);
     // One line each, so that text from a node cannot forge a log entry.
     QObject::connect(&watcher, &Watch::Watcher::notice,
                      [](const Message &text) { printErrorLine(rendered(text).simplified()); });
