@@ -31,6 +31,29 @@ bool isAlarming(Tone tone)
 }
 } // namespace
 
+ChipName fitChipName(const Theme &theme, const QString &name, qreal width)
+{
+    for (const TextSize size : {TextSize::Body, TextSize::Small}) {
+        if (textWidth(theme.font(size), name) <= width)
+            return {{name}, size};
+    }
+    QTextLayout layout(name, theme.font(TextSize::Small));
+    QTextOption option;
+    const auto breakAt = [&](QTextOption::WrapMode mode) {
+        option.setWrapMode(mode);
+        layout.setTextOption(option);
+        layout.beginLayout();
+        QTextLine first = layout.createLine();
+        first.setLineWidth(width - 2); // textWidth() rounds up
+        layout.endLayout();
+        return QStringList{name.first(first.textLength()).trimmed(),
+                           name.sliced(first.textLength())};
+    };
+    const QStringList words = breakAt(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    const bool wordsFit = textWidth(layout.font(), words.last()) <= width;
+    return {wordsFit ? words : breakAt(QTextOption::WrapAnywhere), TextSize::Small};
+}
+
 CardPainter::CardPainter(QPainter &painter, const Theme &theme)
     : m_painter(painter), m_theme(theme), m_colors(theme.colors())
 {
@@ -42,7 +65,7 @@ void CardPainter::paintText(const QString &text, const QRectF &rect, const QFont
 {
     m_painter.setFont(font);
     m_painter.setPen(color);
-    m_painter.drawText(rect, int(alignment | Qt::AlignVCenter),
+    m_painter.drawText(rect, int(alignment | Qt::AlignVCenter) | Qt::TextDontClip,
                        QFontMetricsF(font).elidedText(text, Qt::ElideRight, rect.width()));
 }
 
@@ -144,8 +167,8 @@ void CardPainter::paintRow(const CardRow &row, bool selected)
     paintChipText(row, row.rect.adjusted(28, 0, -6, 0));
 }
 
-// Where space is short, the note is shortened first, then the mark is dropped, then the name is
-// elided.
+// Where space is short, the note is shortened first, then the mark gives way to the note, and then
+// the name shrinks.
 void CardPainter::paintChipText(const CardRow &row, QRectF space)
 {
     const ChipFacts &chip = row.chip;
@@ -172,7 +195,13 @@ void CardPainter::paintChipText(const CardRow &row, QRectF space)
                   Qt::AlignRight);
         space.setRight(space.right() - width - 6);
     }
-    paintText(name, space, nameFont, isSummary ? m_colors.link : m_colors.text);
+    const ChipName fitted = fitChipName(m_theme, name, space.width());
+    space.setHeight(space.height() / qreal(fitted.lines.size()));
+    for (const QString &line : fitted.lines) {
+        paintText(line, space, m_theme.font(fitted.size),
+                  isSummary ? m_colors.link : m_colors.text);
+        space.translate(0, space.height());
+    }
 }
 
 void CardPainter::paintMark(const ChipFacts &chip, const QString &mark, const QRectF &rect)

@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/cardlayout.h"
+#include "gui/topology/cardpainter.h"
 #include "gui/topology/nodegauges.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 #include "tests/unit/pacemakerpair.h"
 
+#include <QFontMetricsF>
 #include <QTest>
 
 #include <algorithm>
@@ -230,6 +232,21 @@ private slots:
         const ChipFacts chip = chipNamed(u"app"_s, cardOn(PacemakerPair::n1, snapshot));
         QCOMPARE(chip.tone, Tone::Bad);
         QCOMPARE(chip.note, u"FAILED"_s);
+    }
+
+    void aLongGuestNameIsShownWholeInANarrowChip()
+    {
+        const Theme theme;
+        for (const QString &name : {u"104 accounting"_s, u"202 sensors-archive"_s,
+                                    u"103 fileserverbackup"_s, u"mail_relay_outgoing"_s}) {
+            for (int width = 68; width < 200; ++width) {
+                const ChipName fitted = fitChipName(theme, name, width);
+                QCOMPARE(fitted.lines.join(QString()).remove(u' '), QString(name).remove(u' '));
+                const QFontMetricsF metrics(theme.font(fitted.size));
+                for (const QString &line : fitted.lines)
+                    QCOMPARE(metrics.elidedText(line, Qt::ElideRight, width), line);
+            }
+        }
     }
 
     void aCloneOnAnUnreachableNodeIsUnknown()
