@@ -23248,7 +23248,7 @@
     </message>
     <message>
         <source>Look for disk errors with “dmesg” on %1. Replace a failed disk before you resync this copy</source>
-        <translation>Cherchez des erreurs de disque avec « dmesg » sur %1. Remplacez un disque en panne avant de resynchroniser cette copie</translation>
+        <translation>Cherchez des erreurs de disque avec «&#xa0;dmesg&#xa0;» sur %1. Remplacez un disque en panne avant de resynchroniser cette copie</translation>
     </message>
 </context>
 <context>
@@ -23982,6 +23982,14 @@ Cliquez pour vous connecter</translation>
             <numerusform>%n sur %1 à surveiller</numerusform>
             <numerusform>%n sur %1 à surveiller</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>None recorded</source>
+        <translation>Aucune enregistrée</translation>
+    </message>
+    <message>
+        <source>Last failover</source>
+        <translation>Dernière bascule</translation>
     </message>
 </context>
 <context>

@@ -234,19 +234,26 @@ Message sentenceOf(const FailoverProof &proof)
     return message("%1 %2 %3", {MessageList{event}, MessageList{outage}, MessageList{settings}});
 }
 
+std::optional<QDateTime> lastFailoverTime(const QList<IncidentRecord> &incidents,
+                                          const ClusterSnapshot &snapshot)
+{
+    std::optional<QDateTime> last;
+    for (const IncidentRecord &incident : incidents) {
+        if (incident.type == IncidentType::NodeFailure && incident.from > last
+            && !isOrderlyLeave(incident) && hasFailedOver(incident)
+            && !predatesMachine(incident, failoverSettingsOf(snapshot)))
+            last = incident.from;
+    }
+    return last;
+}
+
 Problems untestedFailoverProblems(const QList<IncidentRecord> &incidents, const ClusterView &view,
                                   const QDateTime &now)
 {
     const GuestView *guest = firstOf(view.guests, [](const GuestView &item) {
         return item.highlyAvailable && !item.hosts.isEmpty();
     });
-    const auto isRecentFailover
-        = [&view, since = now.addYears(-1)](const IncidentRecord &incident) {
-              return incident.type == IncidentType::NodeFailure && incident.from > since
-                  && !isOrderlyLeave(incident) && hasFailedOver(incident)
-                  && !predatesMachine(incident, failoverSettingsOf(*view.snapshot));
-          };
-    if (!guest || std::ranges::any_of(incidents, isRecentFailover))
+    if (!guest || lastFailoverTime(incidents, *view.snapshot) > now.addYears(-1))
         return {};
     return {{.kind = ProblemKind::FailoverUntested,
              .state = VerdictState::Ok,

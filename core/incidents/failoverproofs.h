@@ -35,6 +35,9 @@ std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
 void addDrillResult(FailoverProof &proof, const QDateTime &began, const Message &result);
 Message sentenceOf(const FailoverProof &proof);
 
+// When guests last failed over, in a drill or for real.
+std::optional<QDateTime> lastFailoverTime(const QList<IncidentRecord> &incidents,
+                                          const ClusterSnapshot &snapshot);
 // Advice if no guest has failed over for a year.
 Problems untestedFailoverProblems(const QList<IncidentRecord> &incidents, const ClusterView &view,
                                   const QDateTime &now);

@@ -26,6 +26,7 @@ class Stack : public ClusterKind
 public:
     using ClusterKind::ClusterKind;
 
+    virtual QString platformName() const = 0; // never translated
     // The stack's providers, in addition to the generic ones. Stacks may share a provider.
     virtual QList<Provider> providers() const = 0;
     // Detects the stack from the ids of the providers found on one node.

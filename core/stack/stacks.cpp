@@ -33,6 +33,20 @@ const Stack &stackOf(const ClusterSnapshot &snapshot)
     return *allStacks().first();
 }
 
+QString platformNameOf(const ClusterSnapshot &snapshot)
+{
+    const Stack &stack = stackOf(snapshot);
+    QStringList names;
+    for (const Machine &node : snapshot.machines) {
+        if (node.kind != MachineKind::Node || !stack.matchesProviders(node.providers))
+            continue;
+        const QString release = node.hypervisor.value ? node.hypervisor.value->release : QString();
+        names << (stack.platformName() + u' ' + release.section(u'.', 0, 0)).trimmed();
+    }
+    names.removeDuplicates();
+    return names.size() > 1 ? stack.platformName() : names.value(0);
+}
+
 ClusterSnapshot withDetectedStack(ClusterSnapshot snapshot)
 {
     snapshot.kind = &stackOf(snapshot);

@@ -13,6 +13,8 @@ const QList<const Stack *> &allStacks();
 const Stack &stackOf(const ClusterSnapshot &snapshot);
 // Stores the detected stack in the snapshot, where lower layers read it with kindOf().
 ClusterSnapshot withDetectedStack(ClusterSnapshot snapshot);
+// "Proxmox VE 9". The version is left out unless the nodes agree. Empty until a stack is detected.
+QString platformNameOf(const ClusterSnapshot &snapshot);
 
 Providers allProviders(); // the providers of all stacks, plus the generic ones
 // The node probe with this id, or null.

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/allclusterspage.h"
 
+#include "core/incidents/failoverproofs.h"
+#include "core/incidents/incidentstore.h"
 #include "core/monitor/bannerproblem.h"
+#include "core/stack/stacks.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/languages.h"
 #include "gui/base/rowdelegate.h"
@@ -31,11 +34,31 @@ Cell clusterStateCell(const QString &text, Tone tone)
     return {.text = text, .tone = tone, .sign = true};
 }
 
+Cell verdictCell(const Core::Verdict &verdict, const OpenCluster &cluster)
+{
+    const bool isChecking
+        = verdict.state == Core::VerdictState::Unknown && cluster.source->awaitsFirstPoll();
+    return clusterStateCell(isChecking ? AllClustersPage::tr("Checking…")
+                                       : Core::rendered(verdict.headline),
+                            toneOf(verdict.state));
+}
+
+// Not "never": a failover may precede this computer's records.
+Cell lastFailoverCell(const OpenCluster &cluster)
+{
+    const Core::IncidentStore &incidents = cluster.monitor.incidents();
+    if (incidents.isLoading())
+        return {};
+    const auto at = Core::lastFailoverTime(incidents.records(), *cluster.view.snapshot);
+    return plainCell(at ? QLocale().toString(at->toLocalTime().date(), QStringLiteral("d MMM yyyy"))
+                        : AllClustersPage::tr("None recorded"));
+}
+
 void fillClusterRow(QTreeWidgetItem &row, const QString &name, const QList<Cell> &cells)
 {
     row.setData(AllClustersPage::Name, clusterNameRole, name);
     row.setSizeHint(AllClustersPage::Name, clusterRowSize);
-    for (int column = 0; column <= AllClustersPage::Failover; ++column) {
+    for (int column = 0; column <= AllClustersPage::LastTest; ++column) {
         const Cell cell = cells.value(column);
         row.setText(column, cell.text);
         row.setData(column, ToneRole, int(cell.tone));
@@ -50,11 +73,13 @@ AllClustersPage::AllClustersPage(const Theme &theme, const OpenClusters &cluster
     : QWidget(parent), m_clusters(clusters), m_summary(textLabel({}, "muted")),
       m_table(new QTreeWidget)
 {
-    m_table->setColumnCount(Failover + 1);
+    m_table->setColumnCount(LastTest + 1);
     m_table->setRootIsDecorated(false);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setItemDelegate(new RowDelegate(theme, m_table));
     m_table->header()->setSectionResizeMode(QHeaderView::Stretch);
+    m_table->header()->setStretchLastSection(false);
+    m_table->header()->setSectionResizeMode(LastTest, QHeaderView::ResizeToContents);
     addRowActions();
     QLabel *title = withText(textLabel({}, "title"), [] { return tr("All clusters"); });
     title->setWordWrap(false);
@@ -73,7 +98,8 @@ AllClustersPage::AllClustersPage(const Theme &theme, const OpenClusters &cluster
     connect(&m_second, &QTimer::timeout, this, &AllClustersPage::refresh);
     whenLanguageChanges(this, [this] {
         m_table->setAccessibleName(tr("All clusters"));
-        m_table->setHeaderLabels({tr("Cluster"), tr("Service"), tr("Data"), tr("Failover")});
+        m_table->setHeaderLabels(
+            {tr("Cluster"), tr("Service"), tr("Data"), tr("Failover"), tr("Last failover")});
         refresh();
     });
 }
@@ -178,28 +204,29 @@ QList<PaletteEntry> AllClustersPage::paletteEntries(QObject *owner)
 
 QList<Cell> AllClustersPage::cellsOf(const QString &name) const
 {
-    QList<Cell> cells{clusterStateCell(name, m_clusters.tone(name))};
     const OpenCluster *cluster = m_clusters.find(name);
     if (!cluster)
-        return cells << plainCell(tr("Not connected"));
+        return {clusterStateCell(name, Tone::Unknown), plainCell(tr("Not connected"))};
     const Core::Health &health = cluster->view.health;
+    QList<Cell> cells{clusterStateCell(name, m_clusters.tone(name)),
+                      verdictCell(health.service, *cluster), verdictCell(health.data, *cluster),
+                      verdictCell(health.nextFailure, *cluster), lastFailoverCell(*cluster)};
     const bool awaitsLogin = m_awaitingLogin.contains(name);
-    if (awaitsLogin && health.service.state == Core::VerdictState::Unknown)
-        return cells << clusterStateCell(tr("Login required\nClick to log in"), Tone::Unknown);
     const auto banner = Core::bannerProblemOf(cluster->monitor, cluster->source->now());
-    if (banner && banner->problem.kind == Core::ProblemKind::ClusterUnreachable)
-        return cells << clusterStateCell(Core::rendered(banner->problem.summary),
-                                         toneOf(banner->problem.state));
-    if (awaitsLogin)
-        cells.first().text += u'\n' + tr("Login required");
-    else if (banner)
-        cells.first().text += u'\n' + Core::rendered(banner->problem.title);
-    for (const Core::Verdict *verdict : {&health.service, &health.data, &health.nextFailure}) {
-        const bool isChecking
-            = verdict->state == Core::VerdictState::Unknown && cluster->source->awaitsFirstPoll();
-        cells << clusterStateCell(isChecking ? tr("Checking…") : Core::rendered(verdict->headline),
-                                  toneOf(verdict->state));
+    QString detail = Core::platformNameOf(*cluster->view.snapshot);
+    if (awaitsLogin && health.service.state == Core::VerdictState::Unknown) {
+        cells[Service] = clusterStateCell(tr("Login required\nClick to log in"), Tone::Unknown);
+        cells[Data] = cells[Failover] = {};
+    } else if (banner && banner->problem.kind == Core::ProblemKind::ClusterUnreachable) {
+        cells[Service] = clusterStateCell(Core::rendered(banner->problem.summary),
+                                          toneOf(banner->problem.state));
+    } else if (awaitsLogin) {
+        detail = tr("Login required");
+    } else if (banner) {
+        detail = Core::rendered(banner->problem.title);
     }
+    if (!detail.isEmpty())
+        cells[Name].text += u'\n' + detail;
     return cells;
 }
 

@@ -24,7 +24,7 @@ class AllClustersPage : public QWidget
 {
     Q_OBJECT
 public:
-    enum Column { Name, Service, Data, Failover };
+    enum Column { Name, Service, Data, Failover, LastTest };
 
     AllClustersPage(const Theme &theme, const OpenClusters &clusters, QWidget *parent = nullptr);
 

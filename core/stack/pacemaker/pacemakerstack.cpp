@@ -176,6 +176,7 @@ public:
                              .makeProbes = pacemakerProbes});
     }
     // Also matches corosync alone, which is treated as a cluster that lacks Pacemaker.
+    QString platformName() const override { return QStringLiteral("Pacemaker"); }
     bool matchesProviders(const QStringList &providers) const override
     {
         return providers.contains(u"pacemaker") || providers.contains(u"corosync");

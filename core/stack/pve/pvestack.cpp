@@ -192,6 +192,7 @@ public:
         return withCorosync(
             {QStringLiteral("proxmoxve"), {QStringLiteral("ha-manager")}, {}, {}, pveProbes});
     }
+    QString platformName() const override { return QStringLiteral("Proxmox VE"); }
     bool matchesProviders(const QStringList &providers) const override
     {
         return providers.contains(u"proxmoxve");

@@ -180,6 +180,7 @@ public:
     }
     bool canRestoreNodes() const override { return true; }
     QList<Provider> providers() const override { return pve3Providers(); }
+    QString platformName() const override { return QStringLiteral("Proxmox VE 3"); }
     bool matchesProviders(const QStringList &providers) const override
     {
         return providers.contains(u"cman");

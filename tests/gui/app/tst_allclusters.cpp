@@ -127,7 +127,9 @@ private slots:
         QVERIFY(table->topLevelItem(0)->text(AllClustersPage::Name).startsWith(u"metz"));
         QVERIFY(table->topLevelItem(0)->text(AllClustersPage::Data).contains(u"r1"));
         QVERIFY(table->topLevelItem(1)->text(AllClustersPage::Service).startsWith(u"Login req"));
-        QCOMPARE(table->topLevelItem(2)->text(AllClustersPage::Name), u"brest"_s);
+        QCOMPARE(table->topLevelItem(1)->text(AllClustersPage::Name), u"lyon"_s);
+        QCOMPARE(table->topLevelItem(2)->text(AllClustersPage::Name), u"brest\nProxmox VE 3"_s);
+        QCOMPARE(table->topLevelItem(2)->text(AllClustersPage::LastTest), u"None recorded"_s);
     }
 };
 
