@@ -4,6 +4,7 @@
 
 #include "core/incidents/incidentstore.h"
 #include "core/model/health/resourceterms.h"
+#include "core/monitor/bannerproblem.h"
 #include "core/stack/pve/clustertasks.h"
 #include "gui/alerts/alertmodels.h"
 #include "gui/base/clusterview.h"
@@ -60,6 +61,9 @@ PanelBadge problemsBadge(const OpenCluster &cluster)
         ++count;
         worst = worse(worst, toneOf(problem.state));
     }
+    // A cause is as severe as its effects, which are not counted.
+    if (const auto banner = Core::bannerProblemOf(cluster.monitor, cluster.source->now()))
+        worst = worse(worst, toneOf(banner->problem.state));
     return {countBadge(count).text, worst};
 }
 

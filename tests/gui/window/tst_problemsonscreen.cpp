@@ -11,6 +11,7 @@
 #include "gui/topology/topologypanel.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/panel.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 #include "tests/unit/provensample.h"
@@ -35,6 +36,11 @@ struct Screen {
     }
     CardFacts card(const Core::NodeName &node) { return scene.nodeItem(node)->facts(); }
     Tone icon() const { return window.clusters().tone(u"pair"_s); }
+    Tone problemsBadge() const
+    {
+        const Panel *panel = Core::firstWith(Panel::all(), &Panel::id, u"diagnosis"_s);
+        return panel->badge(*window.clusters().current()).tone;
+    }
     QList<Tone> lane(const Subject &subject)
     {
         QList<Tone> tones;
@@ -130,6 +136,7 @@ private slots:
             QVERIFY(screen.banner.isVisible());
             QCOMPARE(screen.banner.tone(), severity);
             QCOMPARE(screen.icon(), severity);
+            QCOMPARE(screen.problemsBadge(), severity);
         }
         QVERIFY(!problem.isAdvice() || !screen.banner.isVisible());
     }
@@ -198,6 +205,7 @@ private slots:
         QVERIFY2(screen.banner.sentence().contains(u"no fault"),
                  qPrintable(screen.banner.sentence()));
         QCOMPARE(screen.icon(), Tone::Bad);
+        QCOMPARE(screen.problemsBadge(), Tone::Bad);
         QCOMPARE(screen.card(SampleCluster::node(1)).tone, Tone::Bad);
         QCOMPARE(screen.card(SampleCluster::node(1)).word, u"Unreachable"_s);
     }
