@@ -23,6 +23,22 @@ QString paletteEntryText(const PaletteEntry &entry)
     const QString name = entry.names.value(0);
     return keys.isEmpty() ? name : QStringLiteral("%1   %2").arg(name, keys);
 }
+
+enum class PaletteMatch : quint8 { WholeName, ShownName, OtherName, None }; // the best first
+
+PaletteMatch paletteMatchOf(const PaletteEntry &entry, const QString &typed)
+{
+    PaletteMatch best = PaletteMatch::None;
+    for (const QString &name : entry.names) {
+        if (!CommandPalette::matches(name, typed))
+            continue;
+        if (CommandPalette::matches(typed, QString(name).remove(u'…')))
+            return PaletteMatch::WholeName;
+        best = std::min(
+            best, name == entry.names.first() ? PaletteMatch::ShownName : PaletteMatch::OtherName);
+    }
+    return best;
+}
 } // namespace
 
 CommandPalette::CommandPalette(QList<PaletteEntry> entries, QWidget *parent)
@@ -58,11 +74,15 @@ void CommandPalette::showLoadingIndicator()
 
 void CommandPalette::addEntries(const QList<PaletteEntry> &entries)
 {
-    const int selected = std::max(m_list->currentRow(), 0);
+    // The first row is selected by default, and gives way to a better match.
+    const QAction *chosen = m_list->currentRow() > 0 ? actionOf(m_list->currentItem()) : nullptr;
     m_isLoading = false;
     m_entries += entries;
     fill(m_input->text());
-    m_list->setCurrentRow(selected);
+    for (int row = 0; chosen && row < m_list->count(); ++row) {
+        if (actionOf(m_list->item(row)) == chosen)
+            m_list->setCurrentRow(row);
+    }
 }
 
 bool CommandPalette::matches(const QString &name, const QString &typed)
@@ -73,13 +93,15 @@ bool CommandPalette::matches(const QString &name, const QString &typed)
 void CommandPalette::fill(const QString &typed)
 {
     m_list->clear();
+    QList<std::pair<PaletteMatch, qsizetype>> found;
     for (qsizetype i = 0; i < m_entries.size(); ++i) {
+        const PaletteMatch match = paletteMatchOf(m_entries[i], typed);
+        if (m_entries[i].action && match != PaletteMatch::None)
+            found.emplace_back(match, i);
+    }
+    std::ranges::sort(found); // Enter runs the first one
+    for (const auto &[match, i] : std::as_const(found)) {
         const PaletteEntry &entry = m_entries[i];
-        const bool found = entry.action
-            && std::any_of(entry.names.cbegin(), entry.names.cend(),
-                           [&typed](const QString &name) { return matches(name, typed); });
-        if (!found)
-            continue;
         auto *item = new QListWidgetItem(paletteEntryText(entry), m_list);
         item->setData(Qt::UserRole, int(i));
         item->setToolTip(entry.action->toolTip());

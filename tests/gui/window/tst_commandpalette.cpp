@@ -22,6 +22,7 @@ private slots:
     void doesNotRunADisabledAction();
     void lateEntriesKeepTheSelection();
     void actionsAreFoundByTheirUsualWords();
+    void anActionComesFirstForItsOwnName();
 };
 
 void TstCommandPalette::searchIgnoresAccentsAndCase()
@@ -90,6 +91,21 @@ void TstCommandPalette::actionsAreFoundByTheirUsualWords()
                    });
         };
         QVERIFY2(std::ranges::any_of(offers, isFound), qPrintable(search.first));
+    }
+}
+
+void TstCommandPalette::anActionComesFirstForItsOwnName()
+{
+    const SampleCluster::Source source(SampleCluster::fencedNode2());
+    QAction action;
+    QList<PaletteEntry> entries;
+    for (const ActionOffer &offer : allOffers(viewOf(source.snapshot())))
+        entries << PaletteEntry{&action, searchNamesOf(offer)};
+    QVERIFY(entries.size() > 20);
+    const CommandPalette palette(entries);
+    for (const PaletteEntry &entry : std::as_const(entries)) {
+        palette.findChild<QLineEdit *>()->setText(entry.names.first());
+        QCOMPARE(palette.findChild<QListWidget *>()->currentItem()->text(), entry.names.first());
     }
 }
 
