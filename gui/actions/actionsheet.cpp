@@ -61,7 +61,7 @@ void ActionSheet::build()
     m_summary = textLabel();
     m_summary->setObjectName(QStringLiteral("muted"));
     m_notice = new ActionNotice(m_theme);
-    m_planView = new PlanView(m_theme);
+    m_planView = new PlanView(m_theme, m_cluster);
     m_output = new ActionOutput(m_theme);
     m_why = textLabel();
     m_why->setObjectName(QStringLiteral("whyNot"));

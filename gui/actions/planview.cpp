@@ -19,14 +19,17 @@
 
 namespace Gui
 {
-PlanView::PlanView(const Theme &theme, QWidget *parent)
-    : QScrollArea(parent), m_theme(theme), m_impact(new ImpactView(theme)),
-      m_failover(new FailoverChange(theme)), m_problems(new ActionFindings(theme)),
-      m_tables(new PlanTablesView(theme)), m_detailsFold(makeFoldButton("detailsFold")),
-      m_details(new ActionFindings(theme)), m_endStateFold(makeFoldButton("endStateFold")),
-      m_endState(new EndStateView(theme)), m_stepsFold(makeFoldButton("stepsFold")),
-      m_steps(new ActionSteps(theme)), m_saveRunbook(linkButton())
+PlanView::PlanView(const Theme &theme, QString cluster, QWidget *parent)
+    : QScrollArea(parent), m_theme(theme), m_cluster(std::move(cluster)),
+      m_impact(new ImpactView(theme)), m_failover(new FailoverChange(theme)),
+      m_problems(new ActionFindings(theme)), m_tables(new PlanTablesView(theme)),
+      m_detailsFold(makeFoldButton("detailsFold")), m_details(new ActionFindings(theme)),
+      m_endStateFold(makeFoldButton("endStateFold")), m_endState(new EndStateView(theme)),
+      m_stepsFold(makeFoldButton("stepsFold")), m_steps(new ActionSteps(theme)),
+      m_saveRunbook(linkButton())
 {
+    for (ActionFindings *findings : {m_problems, m_details})
+        findings->setClusterName(m_cluster);
     m_saveRunbook->setObjectName(QStringLiteral("saveRunbook"));
     connect(m_saveRunbook, &QToolButton::clicked, this, [this] {
         offerToSave(this, tr("Save the runbook"), QStringLiteral("restore-redundancy.md"),
@@ -59,8 +62,6 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
                     const ClusterSource *facts)
 {
     setAccessibleName(tr("Plan"));
-    for (ActionFindings *findings : {m_problems, m_details})
-        findings->setClusterName(facts ? facts->snapshot()->clusterName : QString());
     m_problems->showProblems(plan, before);
     m_tables->show(plan.tables);
     m_details->showDetails(plan, facts);
@@ -69,7 +70,7 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
     m_stepSeen = -1;
     const bool hasRunbook
         = facts && plan.verb && plan.verb->kind == Core::VerbKind::RestoreNode && !plan.blocked();
-    m_runbook = hasRunbook ? Core::planRunbook(plan, facts->snapshot()->clusterName) : QString();
+    m_runbook = hasRunbook ? Core::planRunbook(plan, m_cluster) : QString();
     // A plan without a verb has no impact to show, so its steps are listed first. The tables then
     // describe the work that follows them.
     m_listsSteps = !plan.verb && !plan.blocked();

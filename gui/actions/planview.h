@@ -24,7 +24,8 @@ class PlanView : public QScrollArea
 {
     Q_OBJECT
 public:
-    explicit PlanView(const Theme &theme, QWidget *parent = nullptr);
+    // `cluster` is the name that binomectl expects, which may differ from corosync's.
+    PlanView(const Theme &theme, QString cluster, QWidget *parent = nullptr);
 
     // Marks the differences from `before`. If `facts` is null, the evidence and the impact are
     // omitted.
@@ -42,6 +43,7 @@ private:
     void updateParts();
 
     const Theme &m_theme;
+    const QString m_cluster;
     ImpactView *m_impact;
     FailoverChange *m_failover;
     ActionFindings *m_problems;

@@ -97,6 +97,20 @@ private slots:
         QCOMPARE(sheet.findChild<QPushButton *>(u"confirm"_s)->text(), u"Fence"_s);
     }
 
+    void aSuggestedCommandNamesTheProfile()
+    {
+        const Gui::Theme theme;
+        SampleCluster::Source facts(SampleCluster::healthy());
+        ActionPlan plan = FakeAction::destructive();
+        plan.findings << FakeAction::finding("a", Severity::Warning,
+                                             "Run binomectl node CLUSTER join n1");
+        const ActionSheet sheet(theme, u"branch"_s, plan, &facts);
+        QStringList labels;
+        for (const QLabel *label : sheet.findChildren<QLabel *>())
+            labels << label->text();
+        QCOMPARE(labels.filter(u"binomectl node branch join n1"_s).size(), 1);
+    }
+
     void aLongListInAWarningIsFolded()
     {
         QStringList guests;
