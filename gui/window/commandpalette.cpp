@@ -74,13 +74,12 @@ void CommandPalette::showLoadingIndicator()
 
 void CommandPalette::addEntries(const QList<PaletteEntry> &entries)
 {
-    // The first row is selected by default, and gives way to a better match.
-    const QAction *chosen = m_list->currentRow() > 0 ? actionOf(m_list->currentItem()) : nullptr;
+    const QVariant selected = m_list->currentIndex().data(Qt::UserRole);
     m_isLoading = false;
     m_entries += entries;
     fill(m_input->text());
-    for (int row = 0; chosen && row < m_list->count(); ++row) {
-        if (actionOf(m_list->item(row)) == chosen)
+    for (int row = 0; row < m_list->count(); ++row) {
+        if (m_list->item(row)->data(Qt::UserRole) == selected)
             m_list->setCurrentRow(row);
     }
 }

@@ -29,7 +29,7 @@ public:
 
     // Shows that the list is incomplete, until addEntries() is called.
     void showLoadingIndicator();
-    // Keeps the typed text, and the row that the user has moved to.
+    // Keeps the typed text and the selection.
     void addEntries(const QList<PaletteEntry> &entries);
 
     // Whether the name contains every word of `typed`, ignoring case and accents.

@@ -114,7 +114,9 @@ private slots:
     void theWorstClusterComesFirstAndALoginWaitsInItsRow()
     {
         Theme theme;
-        SampleCluster::Source good(Sample::proven());
+        Core::ClusterSnapshot detected = Sample::proven();
+        detected.machines[SampleCluster::node(1)].providers << u"cman"_s;
+        SampleCluster::Source good(detected);
         SampleCluster::Source locked(SampleCluster::unpolled());
         SampleCluster::Source split(SampleCluster::provenSplit());
         MainWindow window(theme);
