@@ -50,6 +50,18 @@ cmake --build build --target binome binomectl binome-lab binome-lab-command
 %install
 DESTDIR=%{buildroot} cmake --install %{?built}%{!?built:build} --prefix /usr --strip
 
+# systemd's macros are missing where the package is only built, as on Debian.
+%post
+if [ "$1" -gt 1 ] && [ -d /run/systemd/system ]; then
+    systemctl daemon-reload || :
+    systemctl try-restart binome-watch.service || :
+fi
+
+%preun
+if [ "$1" -eq 0 ] && [ -d /run/systemd/system ]; then
+    systemctl stop binome-watch.service || :
+fi
+
 %files
 /usr/bin/binome
 /usr/bin/binomectl
