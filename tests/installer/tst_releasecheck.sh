@@ -69,8 +69,8 @@ ready; echo x >new
 refused "a file is not committed" "clean"
 ready; git tag v1.2.3
 refused "the version is out already" "tag v1.2.3"
-ready; truncate -s 6M build/packages/binome_1.2.3_amd64.deb
-refused "the console grew too large" "below 5 MiB"
+ready; truncate -s 9M build/packages/binome_1.2.3_amd64.deb
+refused "the console grew too large" "below 8 MiB"
 ready; truncate -s 46M build/windows/*-setup.exe
 refused "the installer grew too large" "below 45 MiB"
 ready; rm build/packages/binome-cli_*.deb
