@@ -49,8 +49,8 @@ save_cluster()
     install -D -m 600 "$world/key" "$world/qs/root$world/key"
     python3 -c 'import json, sys
 json.dump(json.load(sys.stdin) | {"watcher": sys.argv[1]}, sys.stdout)' "root@${address[qs]}" <"$world/profile.json" \
-        | on qs install -D -m 600 /dev/stdin /root/.config/binome/clusters/bare.json
-    on qs install -m 600 /dev/stdin /root/bmc-password <<<throw-away
+        | on_console sh -c 'install -D -m 600 /dev/stdin ~/.config/binome/clusters/bare.json'
+    on qs install -m 600 /dev/stdin /srv/bmc-password <<<throw-away
 }
 
 # Writes one line per alert to $world/alerts.
@@ -90,7 +90,7 @@ install_release "$old"
 save_cluster
 exits_with 0 'n2: connected' trust "$(fingerprint n1)" "$(fingerprint n2)"
 # Release 1.0 takes one confirmation per command.
-setup=(setup apply --yes --bmc-password-file /root/bmc-password
+setup=(setup apply --yes --bmc-password-file /srv/bmc-password
     --quorum-server "${address[qs]}" --host-key "$(fingerprint qs)")
 ctl "${setup[@]}" --confirm n2 >"$world/last-output" || [ $? = 77 ]
 exits_with 0 'fencing +done.*quorum-server +done.*alerts +done' "${setup[@]}" --confirm n1
