@@ -134,6 +134,8 @@ constexpr LogRule logRules[] = {
     {pacemakerController, " was terminated (", Logged::Fenced, R"(Peer (?<node>\S+) (?!.*\(on\)))"},
     {pacemakerScheduler, " is unrunnable", Logged::GuestStranded,
      R"((?<guest>\S+)_stop_0 on \S+ is unrunnable)"},
+    {pacemakerController, "Result of probe op", Logged::ResourceProbed,
+     R"(for (?<guest>\S+) on \S+: (7 \()?[Nn]ot running)"},
     {pacemakerController, "Result of start op", Logged::GuestStarted,
      R"(for (?<guest>\S+) on \S+: (0 \()?(ok|OK))"},
     {pacemakerController, "Result of promote op", Logged::GuestStarted,
@@ -158,6 +160,7 @@ constexpr LogRule logRules[] = {
     {"pve-ha-crm", "=> 'fence'", Logged::FenceRequested, "^node '(?<node>[^']+)'"},
     {"pve-ha-crm", "fencing: acknowledged", Logged::WatchdogFenced,
      "^fencing: .* for node '(?<node>[^']+)'"},
+    {"pve-ha-crm", "adding new service ", Logged::GuestCreated, R"(service '\w+:(?<guest>\d+)')"},
     {"pve-ha-crm", "from 'started' to 'fence'", Logged::GuestStranded,
      R"(^service '\w+:(?<guest>\d+)')"},
     {"pve-ha-crm", "from 'stopped' to '", Logged::GuestStartRequested,
@@ -174,6 +177,8 @@ constexpr LogRule logRules[] = {
     {"pve-ha-lrm", "service status ", Logged::GuestStarted, R"( \w+:(?<guest>\d+) started)"},
     {"pve-ha-lrm", "service status ", Logged::GuestStopped, R"( \w+:(?<guest>\d+) stopped)"},
 
+    {taskRunners, "create:", Logged::GuestCreated,
+     R"(starting task UPID:\S+:(qm|vz)create:(?<guest>\d+):)"},
     // A guest counts as started from the beginning of its task, unless the task's end reports a
     // failure.
     {taskRunners, "start:", Logged::GuestStarted,

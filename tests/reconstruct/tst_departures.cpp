@@ -108,6 +108,63 @@ private slots:
         }
     }
 
+    void aGuestCreatedAfterALossHadNoOutage_data()
+    {
+        QTest::addColumn<QString>("guest");
+        QTest::addColumn<QString>("lines");
+        QTest::addColumn<bool>("wasDown");
+        const QString probe
+            = u"%1 %2 pacemaker-controld[9]: notice: Result of probe operation for db on %1: %3|"_s;
+        const QString start
+            = u"b 02:03:05 pacemaker-controld[9]: notice: Result of start operation for db on b: ok"_s;
+        for (const QString &result : {u"not running"_s, u"Not running"_s, u"7 (not running)"_s}) {
+            QTest::addRow("probed on the survivor: %s", qPrintable(result))
+                << "db" << QString(probe.arg(u"a", u"02:03:00", result) + start) << false;
+        }
+        const auto probed = [&probe](QStringView node, QStringView time) {
+            return probe.arg(node, time, u"not running");
+        };
+        QTest::newRow("probed on the node that returned")
+            << "db" << QString(probed(u"b", u"02:03:00") + start) << true;
+        QTest::newRow("probed before the loss")
+            << "db" << QString(probed(u"a", u"01:59:00") + start) << true;
+        QTest::newRow("stranded, then probed again")
+            << "db"
+            << QString(
+                   u"a 02:00:01 pacemaker-schedulerd[9]: warning: Action db_stop_0 on b is unrunnable (offline)|"_s
+                   + probed(u"a", u"02:03:00") + start)
+            << true;
+
+        const QString task
+            = u"b %1 qm[9]: <root@pam> starting task UPID:b:00000001:00000002:00000003:%2:100:root@pam:|"_s;
+        const QString started = task.arg(u"02:03:05", u"qmstart");
+        QTest::newRow("only started") << "100" << started << true;
+        for (const QString &type : {u"qmcreate"_s, u"vzcreate"_s})
+            QTest::newRow(qPrintable(type))
+                << "100" << QString(task.arg(u"02:03:00", type) + started) << false;
+        QTest::newRow("added to HA")
+            << "100"
+            << QString(u"a 02:03:00 pve-ha-crm[9]: adding new service 'vm:100' on node 'b'|"_s
+                       + started)
+            << false;
+    }
+
+    void aGuestCreatedAfterALossHadNoOutage()
+    {
+        QFETCH(const QString, guest);
+        QFETCH(const QString, lines);
+        QFETCH(const bool, wasDown);
+        QStringList sorted
+            = QString(u"a 02:00:00 LOSS|b 02:02:00 BOOT|a 02:02:20 JOIN|b 02:02:20 JOIN|"_s + lines)
+                  .split(u'|', Qt::SkipEmptyParts);
+        sorted.sort();
+        LoggedCluster cluster = clusterOfLines(sorted.join(u'|'));
+        cluster.context.guests.insert(guest, {.shouldRun = true});
+        const QList<IncidentRecord> incidents = cluster.incidents();
+        QCOMPARE(incidents.size(), 1);
+        QCOMPARE(incidents.first().outages.size(), wasDown ? 1 : 0);
+    }
+
     void takingAResourceDownIsNoFault()
     {
         QCOMPARE(

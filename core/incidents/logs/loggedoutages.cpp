@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/logs/loggedoutages.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/parse/logrules.h"
 
 #include <QSet>
@@ -39,6 +40,7 @@ private:
         QDateTime ranSince = {};
     };
 
+    void noteIfNew(const LogEvent &event);
     void handleGuestFoundStopped(Guest &guest, const LogEvent &event);
     QDateTime replicaTimeOf(const Guest &guest, const LogEvent &start) const;
     bool mayHaveRunOnPeer(const LoggedOutage &down, const LogEvent &start) const;
@@ -61,6 +63,7 @@ private:
     QMap<NodeName, QDateTime> m_lastBoots;
     QMap<NodeName, QDateTime> m_lastServiceStarts;
     QSet<NodeName> m_nodesWithLog;
+    QMap<QString, qsizetype> m_createdAfter; // the latest separation before each new guest
     QList<LoggedOutage> m_ended;
 };
 
@@ -71,6 +74,8 @@ void GuestFollower::processLogEvent(const LogEvent &event)
         m_lastBoots.insert(event.machine, event.at);
     if (event.kind == LogEventKind::MembershipStarted)
         m_lastServiceStarts.insert(event.machine, event.at);
+    if (event.kind == LogEventKind::GuestCreated || event.kind == LogEventKind::ResourceProbed)
+        noteIfNew(event);
     if (!isGuestEvent(event) || !m_context.isGuest(event.subject))
         return;
     Guest &guest = m_guests[event.subject];
@@ -150,10 +155,24 @@ QList<LoggedOutage> GuestFollower::finish()
     return outages;
 }
 
+void GuestFollower::noteIfNew(const LogEvent &event)
+{
+    const std::optional<qsizetype> index = separationAt(event.at, recoveryAfterRejoin);
+    if (!index)
+        return;
+    const Separation &separation = m_separations[*index];
+    const bool hasRestarted = m_lastServiceStarts.value(event.machine) > separation.from
+        || firstWith(separation.stops, &NodeStop::node, event.machine);
+    if (event.kind == LogEventKind::GuestCreated || !hasRestarted)
+        m_createdAfter.insert(event.subject, *index);
+}
+
 // A guest that was last started before the logs begin went down with the lost node.
 void GuestFollower::inferOutageIfUntracked(Guest &guest, const LogEvent &start)
 {
     if (guest.changed.isValid() || !m_context.guests.value(start.subject).shouldRun)
+        return;
+    if (m_createdAfter.value(start.subject, -1) == separationAt(start.at, recoveryAfterRejoin))
         return;
     for (const NodeName &node : {start.machine, m_context.peerOf(start.machine)}) {
         if (!guest.down)

@@ -46,6 +46,10 @@ enum class LogEventKind : quint8 {
     WatchdogExpired,
     WatchdogFenced, // the peer's watchdog must have reset it by now
 
+    // Not guest events, because they say nothing about where a guest runs.
+    GuestCreated, // or added to HA
+    ResourceProbed, // Pacemaker does so for a new resource, and when it starts on a node
+
     GuestStranded, // the guest was on the lost peer
     GuestStartRequested, // the guest had been stopped on request
     GuestStarting, // the HA manager found the guest stopped
