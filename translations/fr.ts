@@ -20579,8 +20579,8 @@
         <translation>Enregistrer que %1 doit passer en maintenance</translation>
     </message>
     <message>
-        <source>Setup leaves %1 in maintenance, so there is no failover. Once its storage and replicas are ready, end the maintenance from the node&apos;s menu, or run: %2</source>
-        <translation>L’assistant laisse %1 en maintenance&#xa0;: aucune bascule n’est possible. Quand son stockage et ses réplicas sont prêts, sortez-le de maintenance depuis son menu, ou lancez&#xa0;: %2</translation>
+        <source>While %1 is in maintenance, there is no failover. Once its storage and replicas are ready, end the maintenance from the node&apos;s menu, or run: %2</source>
+        <translation>Tant que %1 est en maintenance, aucune bascule n’est possible. Quand son stockage et ses réplicas sont prêts, sortez-le de maintenance depuis son menu, ou lancez&#xa0;: %2</translation>
     </message>
     <message>
         <source>New node not in maintenance</source>
@@ -20603,8 +20603,8 @@
         <translation>Mettre %1 en standby avant son ajout</translation>
     </message>
     <message>
-        <source>Setup leaves %1 in standby, so there is no failover. Once its storage, applications and fencing are ready, end the standby from the node&apos;s menu, or run: %2</source>
-        <translation>L’assistant laisse %1 en standby&#xa0;: aucune bascule n’est possible. Quand son stockage, ses applications et son fencing sont prêts, sortez-le du standby depuis son menu, ou lancez&#xa0;: %2</translation>
+        <source>While %1 is in standby, there is no failover. Once its storage, applications and fencing are ready, end the standby from the node&apos;s menu, or run: %2</source>
+        <translation>Tant que %1 est en standby, aucune bascule n’est possible. Quand son stockage, ses applications et son fencing sont prêts, sortez-le du standby depuis son menu, ou lancez&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1 did not reply within a minute. Check the load of the machine, then try again.</source>

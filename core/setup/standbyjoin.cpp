@@ -79,7 +79,7 @@ bool isSurveyedInStandby(const SetupState &state, const NodeName &node)
 Message endStandbyAdvice(const NodeName &node)
 {
     return Message::tr(
-        "Setup leaves %1 in standby, so there is no failover. Once its storage, applications and "
+        "While %1 is in standby, there is no failover. Once its storage, applications and "
         "fencing are ready, end the standby from the node's menu, or run: %2",
         {node.text(), binomectlLine(u"node"_s, {u"end-maintenance"_s, node.text()})});
 }

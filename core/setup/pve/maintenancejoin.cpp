@@ -48,7 +48,7 @@ void addMaintenanceAfterJoin(const SetupSpec &spec, const NodeName &joining, Act
 Message endMaintenanceAdvice(const NodeName &node)
 {
     return Message::tr(
-        "Setup leaves %1 in maintenance, so there is no failover. Once its storage and replicas "
+        "While %1 is in maintenance, there is no failover. Once its storage and replicas "
         "are ready, end the maintenance from the node's menu, or run: %2",
         {node.text(), binomectlLine(u"node"_s, {u"end-maintenance"_s, node.text()})});
 }
