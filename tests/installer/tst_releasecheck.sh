@@ -36,8 +36,7 @@ ready()
     echo /build/ >.gitignore
     echo '{"code": "m1", "text": "One"}' >translations/messages.jsonl
     echo 'm1 0123abcd' >translations/released-messages.txt
-    echo deb >build/packages/binome_1.2.3_amd64.deb
-    echo deb >build/packages/binome-cli_1.2.3_amd64.deb
+    touch build/packages/binome{,-cli}_1.2.3~debian{12,13}_amd64.deb
     echo exe >build/windows/binome-1.2.3-windows-x86-64-setup.exe
     git init -q . && commit
     echo "setup $(git rev-parse HEAD)" >build/whole-stack.passed
@@ -69,14 +68,14 @@ ready; echo x >new
 refused "a file is not committed" "clean"
 ready; git tag v1.2.3
 refused "the version is out already" "tag v1.2.3"
-ready; truncate -s 9M build/packages/binome_1.2.3_amd64.deb
+ready; truncate -s 9M build/packages/binome_1.2.3~debian13_amd64.deb
 refused "the console grew too large" "below 8 MiB"
 ready; truncate -s 46M build/windows/*-setup.exe
 refused "the installer grew too large" "below 45 MiB"
-ready; rm build/packages/binome-cli_*.deb
-refused "a package is missing" "no .deb of binome-cli"
-ready; mv build/packages/binome_1.2.{3,2}_amd64.deb
-refused "a package is an older one" "no .deb of binome 1.2.3"
+ready; rm build/packages/binome-cli_*debian12*.deb
+refused "a package is missing" "no .deb of binome-cli 1.2.3 for debian12"
+ready; mv build/packages/binome_1.2.{3,2}~debian13_amd64.deb
+refused "a package is an older one" "no .deb of binome 1.2.3 for debian13"
 ready; echo '{"code": "m2", "text": "Two"}' >>translations/messages.jsonl; commit
 refused "a stored message is not protected" "released-messages.txt"
 ready; mv build/windows/binome-1.2.{3,2}-windows-x86-64-setup.exe

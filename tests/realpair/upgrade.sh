@@ -28,7 +28,7 @@ ctl() { on_console binomectl "$1" bare "${@:2}" --lang en 2>&1; }
 # install_release FOLDER: with the command of the manual. The dependencies come from this computer's mirror.
 install_release()
 {
-    local debs=("$1"/binome{,-cli}_*.deb) downloads=$world/downloads
+    local debs=("$1"/binome{,-cli}_*~debian12_*.deb) downloads=$world/downloads
     mkdir -p "$downloads/partial"
     apt -o Dir::State::status="$world/qs/root/var/lib/dpkg/status" -o Dir::Cache::archives="$downloads" \
         -o Dir::Cache::pkgcache= -o APT::Sandbox::User=root \
