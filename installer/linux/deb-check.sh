@@ -10,7 +10,8 @@ set -Eeuo pipefail
 
 root=$(realpath "${1:?usage: deb-check.sh ROOT PICTURES DEB...}") pictures=$(realpath -m "$2")
 shift 2
-debs=("$@")
+debs=()
+for deb; do [[ $deb == *-dbgsym_* ]] || debs+=("$deb"); done # deb.sh puts the debug symbols in the same folder
 work=$(mktemp -d)
 test_user=binome-check
 trap 'rm -rf "$work" "$root/var/tmp/binome-check" "$root/usr/sbin/policy-rc.d"' EXIT
