@@ -87,7 +87,7 @@ has_password() { run reg query "HKCU\\Software\\Wine\\Credential Manager\\Generi
 # remove FOLDER SCOPE [OPTION]: runs the uninstaller.
 remove()
 {
-    run_and_wait "$1/uninstall.exe" /S "/$2" ${3:+"$3"} "_?=$(windows_path "$1")" || true
+    run_and_wait "$1/uninstall.exe" /S "/$2" ${3:+"$3"} "_?=$(windows_path "$1")" || echo "    the uninstaller exited with $?"
     rm -f "$1/uninstall.exe" # it cannot delete itself when run in place with _?=
     rmdir "$1" 2>/dev/null || true
 }
@@ -122,14 +122,15 @@ install_and_remove()
 # The PATH is longer than an NSIS string, and another program has added its folder after ours.
 keeps_a_long_path()
 {
-    local folder=$work/long before
+    local folder=$work/long before after
     before="%USERPROFILE%\\bin$(printf ';C:\\tools\\%s' {1..200})"
     run reg add 'HKCU\Environment' /v Path /t REG_EXPAND_SZ /d "$before" /f >/dev/null
     run_and_wait "$setup" /S /CurrentUser "/D=$(windows_path "$folder")"
     [[ $(search_path HKCU) == REG_EXPAND_SZ*" $before;$(windows_path "$folder")" ]] || fail "a long PATH was damaged"
     run reg add 'HKCU\Environment' /v Path /t REG_EXPAND_SZ /d "$before;$(windows_path "$folder");C:\\later" /f >/dev/null
     remove "$folder" CurrentUser
-    [[ $(search_path HKCU) == REG_EXPAND_SZ*" $before;C:\\later" ]] || fail "uninstalling damaged a long PATH"
+    after=$(search_path HKCU)
+    [[ $after == REG_EXPAND_SZ*" $before;C:\\later" ]] || fail "after uninstalling, the long PATH reads '$after'"
 }
 
 # On request, the user's files and passwords are removed too. Those of other programs stay.
