@@ -36,8 +36,8 @@ ready()
     echo /build/ >.gitignore
     echo '{"code": "m1", "text": "One"}' >translations/messages.jsonl
     echo 'm1 0123abcd' >translations/released-messages.txt
-    touch build/packages/binome{,-cli}_1.2.3~debian{12,13}_amd64.deb
-    echo exe >build/windows/binome-1.2.3-windows-x86-64-setup.exe
+    touch build/packages/binome{,-cli,-lab}_1.2.3~debian{12,13}_amd64.deb
+    touch build/windows/binome-1.2.3-windows-x86-64{-setup.exe,.zip}
     git init -q . && commit
     echo "setup $(git rev-parse HEAD)" >build/whole-stack.passed
 }
@@ -80,6 +80,10 @@ ready; echo '{"code": "m2", "text": "Two"}' >>translations/messages.jsonl; commi
 refused "a stored message is not protected" "released-messages.txt"
 ready; mv build/windows/binome-1.2.{3,2}-windows-x86-64-setup.exe
 refused "the installer is an older one" "no installer for Windows"
+ready; rm build/windows/*.zip
+refused "the portable version is missing" "no ZIP for Windows"
+ready; rm build/packages/binome-lab_*debian13*.deb
+refused "the training cluster is missing" "no .deb of binome-lab 1.2.3 for debian13"
 ready; rm build/whole-stack.passed
 refused "the whole stack has not run" "wholestack"
 ready; mkdir core; echo x >core/new.cpp; commit
