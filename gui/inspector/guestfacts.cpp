@@ -205,7 +205,7 @@ QString guestUptimeText(const Core::GuestLoad &load)
 QString replicaAgeText(const Core::ReplicationJob &replica)
 {
     for (const Core::VolumeState fault :
-         {Core::VolumeState::Missing, Core::VolumeState::Diverged}) {
+         {Core::VolumeState::OnlyCopy, Core::VolumeState::Missing, Core::VolumeState::Diverged}) {
         if (replica.hasVolume(fault))
             return Core::rendered(Core::volumeStateName(fault));
     }

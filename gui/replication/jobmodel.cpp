@@ -12,6 +12,8 @@ Tone toneOfReplica(Core::ReplicaState state)
 {
     if (state == Core::ReplicaState::Current)
         return Tone::Ok;
+    if (state == Core::ReplicaState::OnlyCopy)
+        return Tone::Bad;
     return state == Core::ReplicaState::Unknown ? Tone::Unknown : Tone::Warning;
 }
 

@@ -12,6 +12,8 @@ Tone toneOfVolume(Core::VolumeState state)
 {
     if (state == Core::VolumeState::Current)
         return Tone::Ok;
+    if (state == Core::VolumeState::OnlyCopy)
+        return Tone::Bad;
     return state == Core::VolumeState::Unknown ? Tone::Unknown : Tone::Warning;
 }
 

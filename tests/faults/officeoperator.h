@@ -33,10 +33,15 @@ public:
     {
         if (approved.blocked())
             return logText(approved.findings.first().text);
-        const ActionResult result = Console(*this, fault).runPlan(approved);
+        const ActionResult result = resultOf(approved, fault);
         if (result.outcome.kind == Core::OutcomeKind::Done)
             return {};
         return QStringLiteral("not done: ") + result.text();
+    }
+
+    ActionResult resultOf(const Core::ActionPlan &approved, const Fault &fault = {})
+    {
+        return Console(*this, fault).runPlan(approved);
     }
 
     QString history() const { return changes.join(QStringLiteral(", ")); }
@@ -44,6 +49,7 @@ public:
     OfficeCluster cluster;
     QStringList changes; // "node1 out", "node1 upgrade", "node1 reboot", "ct:200 stopped"
     int lostConnections = 0; // while an upgrade is being followed
+    std::function<void(const Core::Command &)> beforeCommand;
     // For facts that the Office cluster does not simulate.
     std::function<void(const Core::NodeName &, QByteArray &)> editSurvey;
     std::function<void(Core::ClusterSnapshot &)> editSnapshot;
@@ -63,6 +69,8 @@ private:
             if (command == Core::followUpgradeCommand() && m_owner.lostConnections-- > 0)
                 return Core::failure(Core::ErrorKind::Unreachable,
                                      Core::message("connection lost"));
+            if (m_owner.beforeCommand)
+                m_owner.beforeCommand(command);
             Core::Expected<Core::CommandOutput> output = FaultyConsole::run(on, command);
             if (const QString change = changeBy(on, command); output && !change.isEmpty())
                 m_owner.changes << change;

@@ -2,11 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/run/planrunbook.h"
 #include "core/incidents/incidentstore.h"
-#include "core/model/facts/firstof.h"
-#include "core/model/health/health.h"
 #include "office/zfs.h"
-#include "tests/faults/officeoperator.h"
-#include "tests/faults/virtualwatcher.h"
+#include "tests/faults/failedoffice.h"
 #include "tests/testmain.h"
 
 #include <QRegularExpression>
@@ -16,63 +13,6 @@ using namespace Core;
 using namespace Faults;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
-
-namespace
-{
-const Verb restoreNode1{VerbKind::RestoreNode, nodeName(1)};
-
-enum class Watched : quint8 { No, Yes };
-
-// node1 has lost its power while it ran VM 101, which has two disks, and container 200.
-struct FailedOffice : OfficeOperator {
-    explicit FailedOffice(Watched watched = Watched::No) : OfficeOperator({101, 103, 200})
-    {
-        if (watched == Watched::Yes) {
-            watcher = std::make_unique<VirtualWatcher>(cluster);
-            cluster.watcherTick = [this] { watcher->tick(); };
-        }
-        cluster.play(u"wait 100; power-off node1; wait 300"_s);
-        lastWrites = cluster.state().node(1).pool.volumes;
-        lastWrites.erase("vm-103-disk-0");
-    }
-
-    bool isSaved(const std::string &volume) const
-    {
-        const auto &saved = cluster.state().node(1).pool.saved;
-        return saved && std::ranges::any_of(*saved, [&](const auto &copy) {
-                   return copy.first.ends_with(volume)
-                       && copy.second.writes == lastWrites.at(volume).writes;
-               });
-    }
-
-    QStringList erasedVolumes() const
-    {
-        QStringList erased;
-        for (const auto &[name, volume] : lastWrites) {
-            if (cluster.state().node(1).pool.volumes.at(name).writes != volume.writes
-                && !isSaved(name))
-                erased << QString::fromStdString(name);
-        }
-        return erased;
-    }
-
-    Problems problems()
-    {
-        const auto noAge = [](const EvidenceRef &) { return 0ms; };
-        return healthOf(*cluster.snapshot(), noAge).problems;
-    }
-
-    Problem problem(const QString &id)
-    {
-        const Problems all = problems();
-        const Problem *found = firstWith(all, &Problem::id, id);
-        return found ? *found : Problem();
-    }
-
-    std::map<std::string, Office::Volume> lastWrites;
-    std::unique_ptr<VirtualWatcher> watcher;
-};
-} // namespace
 
 class TstOfficeRestore : public QObject
 {

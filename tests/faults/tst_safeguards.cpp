@@ -118,7 +118,7 @@ private slots:
         const ReplicationJob job
             = assessReplicationJob(*firstWith(jobs, &GuestReplication::guest, 102), *now);
         QVERIFY(!job.hasVolume(VolumeState::Diverged));
-        QVERIFY2(logText(job.detail).contains(u"exists only on node1"),
+        QVERIFY2(logText(job.detail).contains(u"node1 has the only copy"),
                  qPrintable(logText(job.detail)));
     }
 

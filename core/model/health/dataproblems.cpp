@@ -11,6 +11,7 @@
 #include "core/model/health/drbd9problems.h"
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/replicaadvice.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/replicationverdict.h"
 #include "core/model/health/savedcopies.h"
@@ -244,27 +245,6 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
         problem.wording = withOtherResources(problem, all);
     }
     return problems;
-}
-
-Message replicaAdvice(ReplicaState state)
-{
-    switch (state) {
-    case ReplicaState::Failing:
-    case ReplicaState::Overdue:
-        return Message::tr("Read the log of the job, fix the cause, then replicate again");
-    case ReplicaState::Missing:
-        return Message::tr("Replicate now, or wait for the next run");
-    case ReplicaState::Behind:
-    case ReplicaState::Diverged:
-        return Message::tr("Copy any data that you need from the replica, then replicate. If the "
-                           "job finds no common snapshot, remove that volume from the target");
-    case ReplicaState::Current:
-    case ReplicaState::Unknown:
-    case ReplicaState::FirstRun:
-    case ReplicaState::Disabled:
-        break;
-    }
-    return {};
 }
 
 // `downPools`: the evidence of the pools that accept no writes, which is why the jobs fail.

@@ -17,6 +17,7 @@
 #include "core/model/health/problemfixes.h"
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/problemverdict.h"
+#include "core/model/health/replicaadvice.h"
 #include "core/model/health/resourcedependencies.h"
 #include "core/model/health/savedwrites.h"
 #include "core/model/health/storageproblems.h"
@@ -124,6 +125,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     countGuestsOfLostNodes(problems, m_guests, snapshot);
     addResourceDependencies(problems, m_guests, snapshot);
     addDefaultFixes(problems);
+    guardAdviceOnReplicas(problems);
     applyJobs(problems, snapshot);
     Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
                   .data = withOtherDataProblems(

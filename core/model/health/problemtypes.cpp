@@ -106,6 +106,7 @@ constexpr ProblemType allProblemTypes[] = {
     {.code = "replica.failing", .kind = Kind::Replica, .remedy = Remedy::Replicate},
     {.code = "replica.overdue", .kind = Kind::Replica, .remedy = Remedy::Replicate},
     {.code = "replica.missing", .kind = Kind::Replica, .remedy = Remedy::Replicate},
+    {.code = "replica.only-copy", .kind = Kind::Replica, .delay = pollsAgreeWithin},
     {.code = "replica.first-run", .kind = Kind::Replica, .delay = firstReplicationStartsWithin},
     {.code = "repair.unreadable", .kind = Kind::RepairNotice},
     {.code = "repair.keptChanged", .kind = Kind::RepairNotice},

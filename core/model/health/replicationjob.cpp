@@ -112,6 +112,8 @@ ReplicaState jobStateForVolume(VolumeState state)
         return ReplicaState::Diverged;
     case VolumeState::Missing:
         return ReplicaState::Missing;
+    case VolumeState::OnlyCopy:
+        return ReplicaState::OnlyCopy;
     case VolumeState::Unknown:
         break;
     }
@@ -125,6 +127,11 @@ void addWorstVolume(ReplicationJob &graded, const ClusterSnapshot &snapshot)
         = *std::ranges::max_element(graded.volumes, {}, &VolumeReplica::state);
     const Machine &target = machineOf(snapshot, worst.target);
     graded.evidence << target.zfsVolumes.evidence;
+    if (worst.state == VolumeState::OnlyCopy) { // the cause of any failure of the job
+        graded.state = ReplicaState::OnlyCopy;
+        graded.detail = worst.detail;
+        return;
+    }
     if (worst.detail.isEmpty() || graded.state == ReplicaState::FirstRun)
         return;
     // An unreachable node has its own problem.

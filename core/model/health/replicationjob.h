@@ -19,13 +19,14 @@ enum class ReplicaState : quint8 {
     Behind,
     Diverged,
     Missing,
-    Failing
+    Failing,
+    OnlyCopy
 };
 template <>
-inline constexpr auto enumWords<ReplicaState> = std::array{"current",  "unknown", "first-run",
-                                                           "disabled", "overdue", "behind",
-                                                           "diverged", "missing", "failing"};
-static_assert(enumWords<ReplicaState>.size() == size_t(ReplicaState::Failing) + 1);
+inline constexpr auto enumWords<ReplicaState> = std::array{
+    "current", "unknown",  "first-run", "disabled", "overdue",
+    "behind",  "diverged", "missing",   "failing",  "only-copy"};
+static_assert(enumWords<ReplicaState>.size() == size_t(ReplicaState::OnlyCopy) + 1);
 
 struct ReplicationJob {
     int guest = 0;

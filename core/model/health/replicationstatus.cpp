@@ -73,6 +73,8 @@ std::optional<std::chrono::milliseconds> JobStatus::duration() const
 
 Message JobStatus::details() const
 {
+    if (graded.state == ReplicaState::OnlyCopy)
+        return graded.detail;
     if (run && !run->error.isEmpty())
         return message("%1", {run->reason()});
     if (graded.state >= ReplicaState::Behind && graded.state <= ReplicaState::Missing)
@@ -110,6 +112,8 @@ Message replicaStateName(ReplicaState state)
         return volumeStateName(VolumeState::Diverged);
     case ReplicaState::Missing:
         return volumeStateName(VolumeState::Missing);
+    case ReplicaState::OnlyCopy:
+        return volumeStateName(VolumeState::OnlyCopy);
     case ReplicaState::Failing:
         return Message::tr("Failed");
     case ReplicaState::Unknown:

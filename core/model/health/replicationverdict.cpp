@@ -57,11 +57,20 @@ const char *replicaHeadline(ReplicaState state)
         return QT_TRANSLATE_NOOP("Core", "Replica diverged: %1");
     case ReplicaState::Missing:
         return QT_TRANSLATE_NOOP("Core", "Replica missing: %1");
+    case ReplicaState::OnlyCopy:
+        return QT_TRANSLATE_NOOP("Core", "Only the replica is left: %1");
     case ReplicaState::Current:
     case ReplicaState::Unknown:
         break;
     }
     return QT_TRANSLATE_NOOP("Core", "Replication unknown: %1");
+}
+
+VerdictState severityOfReplica(ReplicaState state)
+{
+    if (state == ReplicaState::OnlyCopy)
+        return VerdictState::Bad;
+    return state == ReplicaState::Unknown ? VerdictState::Unknown : VerdictState::Warning;
 }
 
 // The headline names the guests in the worst state; the reason also covers the less severe states.
@@ -87,7 +96,7 @@ Verdict outdatedReplicasVerdict(QList<ReplicationJob> jobs)
     Message reason = details.takeFirst();
     for (const Message &detail : std::as_const(details))
         reason = Message::tr("%1; %2", {MessageList{reason}, MessageList{detail}});
-    return {worst == ReplicaState::Unknown ? VerdictState::Unknown : VerdictState::Warning,
+    return {severityOfReplica(worst),
             message(replicaHeadline(worst), {shortList(guests, guestsInHeadline)}),
             reason,
             {}};

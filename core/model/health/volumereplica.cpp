@@ -97,6 +97,7 @@ struct VolumeComparison {
     void compareWithRun(const QDateTime &last);
     void compareWithoutRun();
     void checkAbsentReplica(const QDateTime &last);
+    void checkAbsentOriginal();
     void checkTargetWrites(const ReplicationSnapshot &base);
     void awaitListing();
     void setFault(VolumeState state, const char *text);
@@ -180,6 +181,22 @@ void VolumeComparison::checkAbsentReplica(const QDateTime &last)
         setMissing();
 }
 
+// A volume that was created after the source's listing may have been replicated since.
+void VolumeComparison::checkAbsentOriginal()
+{
+    const bool hasGuest = source.role != VolumeRole::Replica && source.role != VolumeRole::Moving;
+    if (!source.isListed || source.exists || !hasGuest || !target.exists)
+        return;
+    if (!target.snapshots.isEmpty()
+        && !hasListedAfter(source.node, target.snapshots.first().takenAt, source.node)) {
+        result.awaitsListing = true;
+        return;
+    }
+    result.state = VolumeState::OnlyCopy;
+    result.detail = Message::tr("%2 is missing on %3, so %1 has the only copy",
+                                {result.target.text(), result.volume, source.node.name.text()});
+}
+
 void VolumeComparison::compareWithRun(const QDateTime &last)
 {
     if (target.snapshots.isEmpty())
@@ -220,11 +237,6 @@ void VolumeComparison::compareWithoutRun()
     const ReplicationSnapshot *base = commonSnapshot();
     if (base)
         checkTargetWrites(*base);
-    else if (run.failures > 0 && !source.exists)
-        setFault(VolumeState::Missing,
-                 QT_TRANSLATE_NOOP("Core",
-                                   "%2 exists only on %1, where the guest ran before. Keep that "
-                                   "volume, and move the guest back"));
     else if (run.failures > 0 && !run.running)
         setUnrelated();
     if (result.writtenOnTarget == Bytes())
@@ -247,8 +259,13 @@ VolumeReplica compareVolume(const GuestDisk &disk, const Storage &storage, const
         volume.compareWithoutRun();
     else if (listing && !listing->unavailableStorages.contains(storage.dataset))
         volume.awaitListing();
+    volume.checkAbsentOriginal();
 
     VolumeReplica result = volume.result;
+    if (volume.source.isListed)
+        result.existsOnSource = volume.source.exists;
+    if (volume.target.isListed)
+        result.existsOnTarget = volume.target.exists;
     if (const ReplicationSnapshot *sent
         = volume.source.snapshotAt(result.takenAt.value_or(QDateTime())))
         result.writtenSince = sent->writtenSince;
@@ -290,6 +307,19 @@ QList<VolumeReplica> volumeReplicasOf(const GuestReplication &job, const Cluster
     return volumes;
 }
 
+Message onlyCopyText(int guest, const ClusterSnapshot &snapshot)
+{
+    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
+        if (job.guest != guest)
+            continue;
+        for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
+            if (volume.state == VolumeState::OnlyCopy)
+                return volume.detail;
+        }
+    }
+    return {};
+}
+
 Message volumeStateName(VolumeState state)
 {
     switch (state) {
@@ -301,6 +331,8 @@ Message volumeStateName(VolumeState state)
         return Message::tr("Diverged");
     case VolumeState::Missing:
         return Message::tr("Missing");
+    case VolumeState::OnlyCopy:
+        return Message::tr("Only copy");
     case VolumeState::Unknown:
         break;
     }

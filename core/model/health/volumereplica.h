@@ -11,12 +11,12 @@ namespace Core
 // ZFS counts metadata as written, and a rollback rewrites the volume's root block.
 constexpr Bytes rootBlockWrites{8 * 1024};
 
-// From best to worst.
-enum class VolumeState : quint8 { Current, Unknown, Behind, Diverged, Missing };
+// From best to worst. OnlyCopy: the guest's own node lacks the volume.
+enum class VolumeState : quint8 { Current, Unknown, Behind, Diverged, Missing, OnlyCopy };
 template <>
-inline constexpr auto enumWords<VolumeState> = std::array{"current", "unknown", "behind",
-                                                          "diverged", "missing"};
-static_assert(enumWords<VolumeState>.size() == size_t(VolumeState::Missing) + 1);
+inline constexpr auto enumWords<VolumeState> = std::array{"current",  "unknown", "behind",
+                                                          "diverged", "missing", "only-copy"};
+static_assert(enumWords<VolumeState>.size() == size_t(VolumeState::OnlyCopy) + 1);
 
 struct VolumeReplica {
     QString volume; // "tank:vm-100-disk-0"
@@ -28,6 +28,9 @@ struct VolumeReplica {
     std::optional<Bytes> writtenOnTarget = {};
     Message detail = {}; // why it is not current; may be empty
     bool awaitsListing = false; // a new listing of both nodes would settle its state
+    // Unset unless the node's last listing covers the storage.
+    std::optional<bool> existsOnSource = {};
+    std::optional<bool> existsOnTarget = {};
 
     std::optional<std::chrono::milliseconds> ageAt(const QDateTime &now) const;
 };
@@ -35,6 +38,8 @@ struct VolumeReplica {
 // Empty if the target's probe does not list volumes. A fault remains while the target is
 // unreachable.
 QList<VolumeReplica> volumeReplicasOf(const GuestReplication &job, const ClusterSnapshot &snapshot);
+// Names a volume of the guest that only its replica has. Empty if there is none.
+Message onlyCopyText(int guest, const ClusterSnapshot &snapshot);
 Message volumeStateName(VolumeState state);
 
 // The node that has the guest's configuration, and so runs its jobs. Empty if unknown.

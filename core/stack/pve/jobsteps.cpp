@@ -4,6 +4,7 @@
 
 #include "core/action/steps/testedstep.h"
 #include "core/base/nodescript.h"
+#include "core/model/health/replicationjob.h"
 #include "core/stack/pve/replicationrun.h"
 
 namespace Core
@@ -94,10 +95,24 @@ Step resumeJobsStep(const NodeName &by, const QStringList &jobs)
         by, jobs, u"enable"_s);
 }
 
+Expected<void> checkOriginalsExist(int guest, const ClusterSnapshot &snapshot)
+{
+    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
+        if (job.guest != guest)
+            continue;
+        for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
+            if (volume.existsOnSource != true && volume.existsOnTarget != false)
+                return refused(Message::tr("The replica of %1 on %2 may be its only copy",
+                                           {volume.volume, volume.target.text()}));
+        }
+    }
+    return {};
+}
+
 Step deleteJobStep(const GuestJob &job)
 {
     const NodeName &source = job.source;
-    return stepWithStateTests(
+    const Step deletion = stepWithStateTests(
         {.title = Message::tr("Delete the replication job %1 and its replica", {job.id}),
          .timeout = 10min,
          .pointOfNoReturn = true,
@@ -108,5 +123,6 @@ Step deleteJobStep(const GuestJob &job)
               R"(test -e "$BINOME_ROOT"/etc/pve/.members && ! grep -xF "local: $1" "$BINOME_ROOT"/etc/pve/replication.cfg)",
               {job.id}),
           Message::tr("The replication job %1 still exists.", {job.id})}});
+    return onlyIf(std::bind_front(checkOriginalsExist, job.guest), deletion);
 }
 } // namespace Core

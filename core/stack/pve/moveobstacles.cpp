@@ -14,6 +14,7 @@
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/newerwriteschecks.h"
+#include "core/stack/pve/replicateplan.h"
 
 #include <QRegularExpression>
 
@@ -301,6 +302,7 @@ void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName 
 {
     if (guest.hosts.value(0, guest.home) == target)
         return;
+    requireOriginals(plan, guest.id, snapshot);
     warnOfErasedWrites(plan, guest.id, snapshot);
     addMoveObstacles(plan, guest, target, mode, snapshot);
 }

@@ -11,6 +11,7 @@
 #include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/replicateplan.h"
 #include "core/stack/pve/takeoverplan.h"
 
 namespace Core
@@ -37,6 +38,7 @@ struct ManagedDraft : ManagedGuest {
     }
     void start()
     {
+        requireOriginals(plan, guest.id, snapshot);
         expectStart(plan, {guest}, {}); // after a failed start, HA tries the other node
         requestHaState(QStringLiteral("started"),
                        QT_TRANSLATE_NOOP("Core", "Start %1 through the HA manager"),

@@ -47,6 +47,8 @@ ActionPlan planPlainGuest(const Verb &verb, const ClusterSnapshot &snapshot)
              .text
              = Message::tr("The guest is on the failed node %1. To start it on %2, take it over",
                            {node.text(), peerOf(snapshot, node).text()})});
+    if (verb.kind == VerbKind::StartGuest)
+        requireOriginals(plan, verb.vmid, snapshot);
     return plan;
 }
 

@@ -6,6 +6,7 @@
 #include "core/action/steps/plandraft.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/replicaadvice.h"
 #include "core/model/health/replicationstatus.h"
 #include "core/stack/pve/jobsteps.h"
 #include "core/stack/pve/newerwriteschecks.h"
@@ -116,6 +117,18 @@ void checkJobPools(PlanDraft &draft, int guest, const GuestStorage &files)
     }
 }
 
+void requireOriginals(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot)
+{
+    const Message fault = onlyCopyText(guest, snapshot);
+    if (fault.isEmpty()
+        || !isMachineReachable(machineOf(snapshot, replicationSourceOf(guest, snapshot))))
+        return;
+    block(plan, "replica.only-copy",
+          message("%1. %2",
+                  {MessageList{fault}, MessageList{replicaAdvice(ReplicaState::OnlyCopy)}}));
+    plan.steps.clear();
+}
+
 ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const std::vector<NodeFact<GuestStorage>> nodes
@@ -144,6 +157,7 @@ ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
         checkNode(draft.plan, source, snapshot);
         checkNode(draft.plan, job->target, snapshot);
         checkJobPools(draft, verb.vmid, files);
+        requireOriginals(draft.plan, verb.vmid, snapshot);
         warnOfErasedWrites(draft.plan, verb.vmid, snapshot);
         checkJobState(draft, *job, source);
         draft.add(replicateStep(*job, source));

@@ -11,4 +11,6 @@ namespace Core
 ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot);
 // Reports the unhealthy pools that would hold the disks of the guest, on the nodes of the plan.
 void checkJobPools(PlanDraft &draft, int guest, const GuestStorage &files);
+// Blocks a plan that needs the guest's disks on its own node, if only a replica is left.
+void requireOriginals(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot);
 } // namespace Core

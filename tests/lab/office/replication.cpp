@@ -49,8 +49,9 @@ struct JobRun {
     {
         for (auto &[name, volume] : node.local().pool.volumes) {
             if (has(volumes, name) && findSnapshot(volume, kept))
-                std::erase_if(volume.snapshots,
-                              [&kept](const Snapshot &one) { return one.name != kept; });
+                std::erase_if(volume.snapshots, [&kept](const Snapshot &one) {
+                    return one.name != kept && one.name.starts_with("__replicate_");
+                });
         }
     }
 

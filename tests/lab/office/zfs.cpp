@@ -31,7 +31,8 @@ const Snapshot *commonSnapshot(Host host, const std::string &volume)
     const std::map<std::string, Volume> &theirs = host.peer().local().pool.volumes;
     const Snapshot *newest = nullptr;
     for (const Snapshot &snapshot : host.local().pool.volumes.at(volume).snapshots) {
-        if (theirs.contains(volume)
+        // Proxmox VE ignores a snapshot that is not in the guest's configuration.
+        if (theirs.contains(volume) && snapshot.name != "binome-saved"
             && std::ranges::count(theirs.at(volume).snapshots, snapshot.guid, &Snapshot::guid) > 0)
             newest = &snapshot;
     }

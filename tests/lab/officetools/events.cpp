@@ -40,6 +40,23 @@ void destroyReplica(const Invocation &call)
         call.host.peer().local().pool.volumes.erase(volume);
 }
 
+void destroyOriginal(const Invocation &call)
+{
+    killGuest(call.host, call.guest(1));
+    for (const std::string &volume : call.host.guest(call.guest(1)).volumes())
+        call.host.local().pool.volumes.erase(volume);
+}
+
+// A rollback to a user's snapshot destroys the replication snapshots first.
+void destroyReplicationSnapshots(const Invocation &call)
+{
+    for (auto &[name, volume] : call.host.local().pool.volumes) {
+        if (has(call.host.guest(call.guest(1)).volumes(), name))
+            std::erase_if(volume.snapshots,
+                          [](const Snapshot &one) { return one.name.starts_with("__replicate_"); });
+    }
+}
+
 void clearFaults(const Invocation &call)
 {
     NodeState &local = call.host.local();
@@ -66,9 +83,11 @@ constexpr OfficeEvent officeEvents[]{
     {"guest-start-fails ID NODE",
      [](const Invocation &call) { call.host.local().failingStarts.insert(call.guest(1)); }},
     {"guest-stop ID", [](const Invocation &call) { killGuest(call.host, call.guest(1)); }},
+    {"original-destroy ID", destroyOriginal},
     {"pool-full NODE", [](const Invocation &call) { call.host.local().pool.full = true; }},
     {"pool-suspend NODE", [](const Invocation &call) { call.host.local().pool.suspended = true; }},
     {"replica-destroy ID", destroyReplica},
+    {"replication-snapshots-destroy ID", destroyReplicationSnapshots},
     {"service-stop-fails ID",
      [](const Invocation &call) { call.host.state().failingStops.insert(call.guest(1)); }},
     {"shutdown-policy conditional|freeze|failover|migrate", setShutdownPolicy},

@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/replicaadvice.h"
+
+namespace Core
+{
+namespace
+{
+bool startsGuest(const Problem &problem)
+{
+    return problem.kind == ProblemKind::GuestDown || problem.kind == ProblemKind::GuestFailed
+        || problem.remedy == Remedy::StartGuest || problem.remedy == Remedy::ResetService;
+}
+
+void deferTo(const Problem &cause, Problem &problem)
+{
+    problem.remedy = Remedy::None;
+    problem.nextStep = cause.nextStep;
+}
+} // namespace
+
+Message replicaAdvice(ReplicaState state)
+{
+    switch (state) {
+    case ReplicaState::Failing:
+    case ReplicaState::Overdue:
+        return Message::tr("Read the log of the job, fix the cause, then replicate again");
+    case ReplicaState::Missing:
+        return Message::tr("Replicate now, or wait for the next run");
+    case ReplicaState::Behind:
+    case ReplicaState::Diverged:
+        return Message::tr("Copy any data that you need from the replica, then replicate. If the "
+                           "job finds no common snapshot, remove that volume from the target");
+    case ReplicaState::OnlyCopy:
+        return Message::tr("Do not delete the replica or its job. Copy the volume back with “zfs "
+                           "send”, or move the configuration file of the stopped guest to the "
+                           "node that has its disks");
+    case ReplicaState::Current:
+    case ReplicaState::Unknown:
+    case ReplicaState::FirstRun:
+    case ReplicaState::Disabled:
+        break;
+    }
+    return {};
+}
+
+void guardAdviceOnReplicas(Problems &problems)
+{
+    for (const Problem &cause : Problems(problems)) {
+        if (cause.specificCode != u"replica.only-copy")
+            continue;
+        for (Problem &problem : problems) {
+            if (problem.guest == cause.guest && startsGuest(problem))
+                deferTo(cause, problem);
+        }
+    }
+}
+} // namespace Core
