@@ -22,13 +22,44 @@ struct NewerWritesFate {
     bool isComplete = true;
 };
 
-// A copy from an earlier failover does not count.
-bool hasCopySince(const QDateTime &replicatedAt, int guest, const ClusterSnapshot &snapshot)
+// A copy from an earlier failover does not count. `time` is by the workstation's clock.
+bool hasCopySince(const QDateTime &time, int guest, const Machine &node,
+                  const ClusterSnapshot &snapshot)
 {
-    return std::ranges::any_of(savedWritesOf(snapshot), [&](const SavedWrites &saved) {
-        return saved.guest == guest && firstOf(saved.copies, [&](const ZfsSavedCopy &copy) {
-                   return !replicatedAt.isValid() || copy.replicatedAt >= replicatedAt;
-               });
+    if (!node.zfsVolumes.value)
+        return false;
+    const ZfsVolumes &listing = *node.zfsVolumes.value;
+    const QDateTime since = time.addSecs(listing.observedAt.secsTo(listing.listedAt));
+    QStringList copied;
+    for (const ZfsSavedCopy &copy : listing.savedCopies) {
+        if (copy.guest == guest && copy.takenAt >= since)
+            copied << copy.volume;
+    }
+    return !copied.isEmpty()
+        && std::ranges::all_of(listedDatasetsOf(guest, node, snapshot),
+                               [&](const QString &dataset) { return copied.contains(dataset); });
+}
+
+QDateTime lastFailureOf(const QString &guest, const IncidentRecord &record)
+{
+    QDateTime time = record.from;
+    for (const IncidentOutage &outage : record.outages) {
+        if (outage.guest == guest && outage.replicaAt.isValid())
+            time = std::max(time, outage.from);
+    }
+    return time;
+}
+
+// An incident that is not about one node does not say which is the old one.
+bool hasSavedWrites(const QString &guest, const IncidentRecord &record,
+                    const ClusterSnapshot &snapshot)
+{
+    QList<NodeName> nodes = nodesOf(snapshot);
+    if (nodes.contains(NodeName(record.subject)))
+        nodes = {NodeName(record.subject)};
+    return std::ranges::any_of(nodes, [&](const NodeName &node) {
+        return hasCopySince(lastFailureOf(guest, record), guest.toInt(), machineOf(snapshot, node),
+                            snapshot);
     });
 }
 
@@ -51,8 +82,7 @@ NewerWritesFate fateOfNewerWrites(const IncidentRecord &record, const ClusterSna
         if (id.section(u':', 0, 0) != code)
             continue;
         const QString guest = id.section(u':', 1);
-        const IncidentOutage *outage = firstWith(record.outages, &IncidentOutage::guest, guest);
-        if (hasCopySince(outage ? outage->replicaAt : QDateTime(), guest.toInt(), snapshot))
+        if (hasSavedWrites(guest, record, snapshot))
             fate.saved << guest;
         else if (isReplicatedSince(record.from, guest.toInt(), snapshot))
             fate.erased << guest;

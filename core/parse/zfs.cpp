@@ -105,8 +105,14 @@ QString datasetNameAt(const Cursor &cursor)
     return QString::fromUtf8(cursor.rest());
 }
 
-void takeVolumeSnapshot(ReplicationSnapshots &snapshots, Cursor cursor)
+void takeVolumeSnapshot(ZfsVolumes &listing, const QString &volume, Cursor cursor)
 {
+    if (cursor.skip("binome-saved\t")) {
+        cursor.readRequired<quint64>();
+        if (!cursor.skip("\t-") && poolBytes(cursor) == Bytes())
+            listing.savedVolumes << volume;
+        return;
+    }
     const auto name = replicationSnapshotOf(Cursor(cursor.until('\t')));
     if (!name)
         return;
@@ -114,7 +120,7 @@ void takeVolumeSnapshot(ReplicationSnapshots &snapshots, Cursor cursor)
                                  .guid = cursor.readRequired<quint64>()};
     if (!cursor.skip("\t-"))
         snapshot.writtenSince = poolBytes(cursor);
-    snapshots << snapshot;
+    listing.volumes[volume] << snapshot;
 }
 
 void takeVolumeRole(QMap<int, VolumeRole> &roles, Cursor cursor)
@@ -140,7 +146,7 @@ void takeSavedCopy(QList<ZfsSavedCopy> &copies, Cursor cursor)
             .dataset = found.captured(),
             .volume = found.captured(1) + u'/' + found.captured(3),
             .guest = found.captured(4).toInt(),
-            .replicatedAt = QDateTime::fromSecsSinceEpoch(found.captured(2).toLongLong(), Qt::UTC),
+            .takenAt = QDateTime::fromSecsSinceEpoch(found.captured(2).toLongLong(), Qt::UTC),
             .size = size};
 }
 
@@ -190,7 +196,7 @@ Expected<ZfsVolumes> parseZfsVolumes(QByteArrayView text)
         Lines lines(text);
         lines.nextNonBlank();
         ZfsVolumes listing{.listedAt = listingTimeAt(lines.cursor())};
-        ReplicationSnapshots *volume = nullptr;
+        QString volume;
         while (lines.nextNonBlank()) {
             lines.limit(lines.number());
             Cursor cursor = lines.cursor();
@@ -203,9 +209,9 @@ Expected<ZfsVolumes> parseZfsVolumes(QByteArrayView text)
             else if (cursor.skip("saved\t"))
                 takeSavedCopy(listing.savedCopies, cursor);
             else if (cursor.skip("volume\t"))
-                volume = &listing.volumes[datasetNameAt(cursor)];
-            else if (volume && cursor.skip("snapshot\t"))
-                takeVolumeSnapshot(*volume, cursor);
+                volume = listing.volumes.insert(datasetNameAt(cursor), {}).key();
+            else if (!volume.isEmpty() && cursor.skip("snapshot\t"))
+                takeVolumeSnapshot(listing, volume, cursor);
             else if (cursor.skip("guest\t"))
                 takeVolumeRole(listing.roles, cursor);
             else

@@ -18,7 +18,8 @@ Expected<ZfsReplicas> parseZfsReplicas(QByteArrayView text);
 //   storage DATASET               or "unavailable DATASET"
 //   saved BYTES DATASET           a copy made by resources/node/zfs-saved-writes.sh
 //   volume DATASET
-//   snapshot NAME GUID WRITTEN    of the volume above, the newest first; WRITTEN may be "-"
+//   snapshot NAME GUID WRITTEN    of the volume above, the newest first; WRITTEN may be "-".
+//                                 "binome-saved" is listed only if a saved copy has its GUID.
 //   guest ID ROLE
 //   listed DATASETS SNAPSHOTS     the last line
 Expected<ZfsVolumes> parseZfsVolumes(QByteArrayView text);

@@ -9,11 +9,12 @@ use strict;
 my ($root, $node) = @ARGV;
 my ($pve, $kstat) = ("$root/etc/pve", "$root/proc/spl/kstat/zfs");
 my ($dataset_count, $snapshot_count) = (0, 0);
-my %pools;
+my (%pools, %saved_guids);
 
 sub text_of { my ($path) = @_; open my $file, '<', $path or return ''; local $/; return scalar <$file> }
 sub names_in { my ($path) = @_; opendir my $folder, $path or return; return readdir $folder }
 sub print_row { print join("\t", @_), "\n" }
+sub is_reported { my ($name, $guid) = @_; return $name =~ /^__replicate_/ || $saved_guids{$guid} }
 sub has_suspended_pool { return grep { text_of("$kstat/$_/state") =~ /SUSPENDED/ } names_in($kstat) }
 
 # Returns the lines of output, and sets $?. zfs can block forever while a pool is suspended.
@@ -49,7 +50,7 @@ sub guest_roles {
  return %roles;
 }
 
-# Maps each dataset to its snapshots from the first replication snapshot on. Since OpenZFS 2.2,
+# Maps each dataset to its snapshots from the first replicated or saved one on. Since OpenZFS 2.2,
 # these columns are listed without loading each snapshot's properties.
 sub recent_snapshots {
  my ($storage) = @_;
@@ -57,7 +58,7 @@ sub recent_snapshots {
  for (zfs_list('-t', 'snapshot', '-o', 'name,guid', '-s', 'createtxg', '-d', 2, $storage)) {
   ++$snapshot_count;
   my ($dataset, $name, $guid) = split /[\@\t]/;
-  next if !$snapshots{$dataset} && $name !~ /^__replicate_/;
+  next if !$snapshots{$dataset} && !is_reported($name, $guid);
   push @{ $snapshots{$dataset} }, { path => "$dataset\@$name", name => $name, guid => $guid };
  }
  return %snapshots;
@@ -68,7 +69,7 @@ sub recent_snapshots {
 sub print_snapshots {
  my ($sum, $written, @snapshots) = @_;
  for my $snapshot (reverse @snapshots) {
-  print_row('snapshot', @$snapshot{qw(name guid)}, $sum // '-') if $snapshot->{name} =~ /^__replicate_/;
+  print_row('snapshot', @$snapshot{qw(name guid)}, $sum // '-') if is_reported(@$snapshot{qw(name guid)});
   my $bytes = $written->{ $snapshot->{path} };
   $sum = defined $sum && defined $bytes ? $sum + $bytes : undef;
  }
@@ -79,6 +80,9 @@ sub print_saved_copies {
  my ($folder) = @_;
  for (zfs_list('-t', 'snapshot', '-o', 'name,referenced', '-d', 2, $folder)) {
   print_row('saved', $2, $1) if /^(.*)\@binome-saved\t(\d+)$/;
+ }
+ for (zfs_list('-t', 'snapshot', '-o', 'name,guid', '-d', 2, $folder)) {
+  $saved_guids{$1} = 1 if /\@binome-saved\t(\d+)$/;
  }
 }
 

@@ -6,7 +6,13 @@
 #
 # A snapshot would not do: the next replication destroys it. The copy is an independent dataset in a
 # child of the storage, where Proxmox VE does not look. It is complete once it has its snapshot.
+#
+# The snapshot stays on the volume. Its GUID identifies the copy, and "written" proves that the
+# volume has not changed since.
 exists() { zfs list -H -o name "$1" >/dev/null 2>&1; }
+value() { zfs get -Hp -o value "$1" "$2"; }
+has_guid() { [ -n "$2" ] && [ "$(value guid "$1@binome-saved" 2>/dev/null)" = "$2" ]; }
+is_marked() { [ "$(value written@binome-saved "$1" 2>/dev/null)" = 0 ]; }
 copy_of() { echo "${1%/*}/binome-saved/$2-${1##*/}"; }
 
 # An unreadable pool must not pass for a pool without that volume.
@@ -16,50 +22,66 @@ has_volume() {
   printf '%s\n' "$volumes" | grep -qxF "$1"
 }
 
-# list_snapshots VOLUME...: their replication snapshots, the newest first.
+# list_snapshots VOLUME...: those that exist, and their replication snapshots, the newest first.
 list_snapshots() {
   for volume; do
     has_volume "$volume" || continue
-    snapshots=$(zfs list -H -t snapshot -o name -S createtxg -d 1 "$volume") || exit
+    echo "volume $volume"
+    snapshots=$(zfs list -Hp -t snapshot -o name,guid -S createtxg -d 1 "$volume") || exit
     printf '%s\n' "$snapshots" | sed -n '/@__replicate_/s/^/snapshot /p'
   done
 }
 
-# measure SNAPSHOT...: prints "volume WRITTEN SPACE-FOR-A-COPY AVAILABLE SNAPSHOT" for each.
+# measure VOLUME[@BASE]...: prints "volume WRITTEN SPACE-FOR-A-COPY AVAILABLE VOLUME" for each.
+# Without a base, WRITTEN is "-".
 measure() {
-  for snapshot; do
-    volume=${snapshot%@*} time=${snapshot%__}
-    written=$(zfs get -Hp -o value "written@${snapshot#*@}" "$volume") &&
-      size=$(zfs get -Hp -o value referenced "$volume") &&
-      available=$(zfs get -Hp -o value available "${volume%/*}") || exit
-    ! exists "$(copy_of "$volume" "${time##*_}")@binome-saved" || size=0
-    echo "volume $written $size $available $snapshot"
+  for base; do
+    volume=${base%@*} written=-
+    [ "$volume" = "$base" ] || written=$(value "written@${base#*@}" "$volume") || exit
+    size=$(value referenced "$volume") && available=$(value available "${volume%/*}") || exit
+    if is_marked "$volume" &&
+      is_saved "$volume" "$(value creation "$volume@binome-saved")" "$(value guid "$volume@binome-saved")"; then
+      size=0
+    fi
+    echo "volume $written $size $available $volume"
   done
 }
 
-# save VOLUME TIME. The lock waits for a copy that a lost console has left running.
-save() {
-  original=$1@binome-saved copy=$(copy_of "$1" "$2")
-  exec 9>"$BINOME_ROOT/var/run/binome-saved-writes.lock" && flock 9 || exit
-  if ! exists "$copy@binome-saved"; then
-    exists "${copy%/*}" || zfs create -o canmount=off -o setuid=off -o devices=off "${copy%/*}" || exit
-    ! exists "$original" || zfs destroy "$original" || exit
-    zfs snapshot "$original" && zfs send "$original" | zfs recv -u -o readonly=on "$copy" || exit
-  fi
-  exists "$original" || return 0
-  [ "$(zfs get -Hp -o value guid "$original")" = "$(zfs get -Hp -o value guid "$copy@binome-saved")" ] ||
-    { echo "$copy is not a copy of $original" >&2; exit 1; }
-  zfs destroy "$original"
+# mark VOLUME...: snapshots the current state of each, and prints "marked VOLUME TIME GUID".
+mark() {
+  for volume; do
+    original=$volume@binome-saved
+    if ! is_marked "$volume"; then
+      ! exists "$original" || zfs destroy "$original" || exit
+      zfs snapshot "$original" || exit
+    fi
+    time=$(value creation "$original") && guid=$(value guid "$original") || exit
+    echo "marked $volume $time $guid"
+  done
 }
 
-# is_saved VOLUME TIME
-is_saved() { exists "$(copy_of "$1" "$2")@binome-saved"; }
+# save VOLUME TIME GUID. The lock waits for a copy that a lost console has left running.
+save() {
+  exec 9>"$BINOME_ROOT/var/run/binome-saved-writes.lock" && flock 9 || exit
+  ! is_saved "$@" || return 0
+  has_guid "$1" "$3" || { echo "$1 was overwritten before its copy" >&2; exit 1; }
+  copy=$(copy_of "$1" "$2")
+  exists "${copy%/*}" || zfs create -o canmount=off -o setuid=off -o devices=off "${copy%/*}" || exit
+  zfs send "$1@binome-saved" | zfs recv -u -o readonly=on "$copy"
+}
 
-# discard COPY...
+# is_saved VOLUME TIME GUID
+is_saved() { has_guid "$(copy_of "$1" "$2")" "$3"; }
+
+# discard COPY...: also destroys their snapshot on the volume, if no replication has.
 discard() {
   for copy; do
     case $copy in */binome-saved/[0-9]*-*) ;; *) echo "$copy is not a saved copy" >&2; exit 1 ;; esac
-    ! has_volume "$copy" || zfs destroy -r "$copy" || exit
+    has_volume "$copy" || continue
+    name=${copy##*/}
+    volume=${copy%/*/*}/${name#*-}
+    ! has_guid "$volume" "$(value guid "$copy@binome-saved" 2>/dev/null)" || zfs destroy "$volume@binome-saved" || exit
+    zfs destroy -r "$copy" || exit
   done
 }
 

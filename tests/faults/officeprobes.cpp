@@ -74,16 +74,21 @@ std::string volumesOutput(Office::Host host)
     if (host.local().pool.suspended)
         return text + "unavailable\trpool/data\nlisted\t0\t0\n";
     text += "storage\trpool/data\n";
+    std::set<std::uint64_t> savedGuids;
     for (const auto &[name, copy] :
-         host.local().pool.saved.value_or(decltype(Office::Pool::volumes)()))
+         host.local().pool.saved.value_or(decltype(Office::Pool::volumes)())) {
         text += Lab::stringPrintf("saved\t%lld\trpool/data/binome-saved/%s\n",
                                   Office::usedBytes(copy), name.c_str());
+        savedGuids.insert(copy.snapshots.back().guid);
+    }
     for (const auto &[name, volume] : host.local().pool.volumes) {
         text += "volume\trpool/data/" + name + "\n";
-        for (auto one = volume.snapshots.rbegin(); one != volume.snapshots.rend(); ++one)
-            text += Lab::stringPrintf("snapshot\t%s\t%llu\t%lld\n", one->name.c_str(),
-                                      static_cast<unsigned long long>(one->guid),
-                                      Office::bytesWritten(volume.writes, one->writes));
+        for (auto one = volume.snapshots.rbegin(); one != volume.snapshots.rend(); ++one) {
+            if (one->name.starts_with("__replicate_") || savedGuids.contains(one->guid))
+                text += Lab::stringPrintf("snapshot\t%s\t%llu\t%lld\n", one->name.c_str(),
+                                          static_cast<unsigned long long>(one->guid),
+                                          Office::bytesWritten(volume.writes, one->writes));
+        }
     }
     for (const auto &[id, guest] : host.shared().guests) {
         if (guest.node == host.id() || host.memory().guests.contains(id))

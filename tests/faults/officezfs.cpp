@@ -29,39 +29,74 @@ Lab::Answer OfficeZfs::zfs(const QString &arguments) const
                               Lab::splitAt("zfs " + arguments.toStdString(), ' '));
 }
 
-Lab::Answer OfficeZfs::save(const QString &volume, const QString &copy) const
+QString OfficeZfs::valueOf(const QString &property, const QString &dataset) const
 {
-    if (zfs(u"list "_s + copy + savedSnapshot).exit == 0)
+    return QString::fromStdString(zfs(u"get -Hp -o value %1 %2"_s.arg(property, dataset)).out)
+        .trimmed();
+}
+
+bool OfficeZfs::hasGuid(const QString &dataset, const QString &guid) const
+{
+    return !guid.isEmpty() && valueOf(u"guid"_s, dataset + savedSnapshot) == guid;
+}
+
+bool OfficeZfs::isMarked(const QString &volume) const
+{
+    return valueOf(u"written"_s + savedSnapshot, volume) == u"0";
+}
+
+Lab::Answer OfficeZfs::save(const QString &volume, const QString &copy, const QString &guid) const
+{
+    if (hasGuid(copy, guid))
         return {};
+    if (!hasGuid(volume, guid))
+        return Office::failed("overwritten before its copy", 1);
     if (!m_host.local().pool.saved)
         zfs(u"create rpool/data/binome-saved"_s);
-    zfs(u"snapshot "_s + volume + savedSnapshot);
-    Lab::Answer received = zfs(u"recv "_s + copy);
-    zfs(u"destroy "_s + volume + savedSnapshot);
-    return received;
+    return zfs(u"recv "_s + copy);
+}
+
+QString OfficeZfs::measure(const QString &base) const
+{
+    const QString volume = base.section(u'@', 0, 0);
+    const QString snapshot = volume + savedSnapshot;
+    const bool isSaved = isMarked(volume)
+        && hasGuid(savedCopyOf(volume, valueOf(u"creation"_s, snapshot)),
+                   valueOf(u"guid"_s, snapshot));
+    return u"volume %1 %2 %3 %4\n"_s.arg(
+        base == volume ? u"-"_s : valueOf(u"written@"_s + base.section(u'@', 1), volume),
+        isSaved ? u"0"_s : valueOf(u"referenced"_s, volume), valueOf(u"available"_s, volume),
+        volume);
+}
+
+QString OfficeZfs::mark(const QString &volume) const
+{
+    const QString snapshot = volume + savedSnapshot;
+    if (!isMarked(volume)) {
+        zfs(u"destroy "_s + snapshot);
+        zfs(u"snapshot "_s + snapshot);
+    }
+    return u"marked %1 %2 %3\n"_s.arg(volume, valueOf(u"creation"_s, snapshot),
+                                      valueOf(u"guid"_s, snapshot));
 }
 
 Lab::Answer OfficeZfs::callForEach(const QString &function, const QStringList &datasets) const
 {
-    const auto valueOf = [this](const QString &property, const QString &dataset) {
-        return QString::fromStdString(zfs(u"get -Hp -o value %1 %2"_s.arg(property, dataset)).out)
-            .trimmed();
-    };
     Lab::Answer all;
     for (const QString &dataset : datasets) {
-        const QString volume = dataset.section(u'@', 0, 0);
         if (function == u"list_snapshots") {
-            all.out += linesWith(zfs(u"list -t snapshot -o name -S createtxg -d 1 "_s + volume).out,
-                                 "@__replicate_", "snapshot ");
+            all.out += linesWith(zfs(u"list -o name "_s + dataset).out, {}, "volume ")
+                + linesWith(
+                           zfs(u"list -t snapshot -o name,guid -S createtxg -d 1 "_s + dataset).out,
+                           "@__replicate_", "snapshot ");
         } else if (function == u"measure") {
-            const QString copy = savedCopyOf(volume, dataset.section(u'_', -3, -3));
-            const bool isSaved = zfs(u"list "_s + copy).exit == 0;
-            all.out += u"volume %1 %2 %3 %4\n"_s
-                           .arg(valueOf(u"written@"_s + dataset.section(u'@', 1), volume),
-                                isSaved ? u"0"_s : valueOf(u"referenced"_s, volume),
-                                valueOf(u"available"_s, volume), dataset)
-                           .toStdString();
+            all.out += measure(dataset).toStdString();
+        } else if (function == u"mark") {
+            all.out += mark(dataset).toStdString();
         } else if (function == u"discard") {
+            const QString volume = u"rpool/data/"_s + dataset.section(u'/', -1).section(u'-', 1);
+            if (hasGuid(volume, valueOf(u"guid"_s, dataset + savedSnapshot)))
+                zfs(u"destroy "_s + volume + savedSnapshot);
             zfs(u"destroy -r "_s + dataset);
         } else if (zfs(u"list "_s + dataset).exit == 0) { // are_discarded
             all.exit = 1;
@@ -125,8 +160,8 @@ std::optional<Lab::Answer> OfficeZfs::start(const Core::Command &command)
     const QString function = script.section(u'\n', -1).section(u' ', 0, 0);
     const QString copy = savedCopyOf(arguments.value(0), arguments.value(1));
     if (function == u"save")
-        return save(arguments.value(0), copy);
-    return function == u"is_saved" ? zfs(u"list "_s + copy + savedSnapshot)
+        return save(arguments.value(0), copy, arguments.value(2));
+    return function == u"is_saved" ? exitWith(hasGuid(copy, arguments.value(2)))
                                    : callForEach(function, arguments);
 }
 } // namespace Faults

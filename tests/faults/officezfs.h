@@ -18,7 +18,12 @@ public:
 private:
     Lab::Answer zfs(const QString &arguments) const;
     Lab::Answer callForEach(const QString &function, const QStringList &datasets) const;
-    Lab::Answer save(const QString &volume, const QString &copy) const;
+    QString valueOf(const QString &property, const QString &dataset) const;
+    bool hasGuid(const QString &dataset, const QString &guid) const;
+    bool isMarked(const QString &volume) const;
+    QString measure(const QString &base) const;
+    QString mark(const QString &volume) const;
+    Lab::Answer save(const QString &volume, const QString &copy, const QString &guid) const;
     std::optional<Lab::Answer> runDiskScript(const QString &script, const QStringList &arguments);
     QString newDiskFacts() const;
 

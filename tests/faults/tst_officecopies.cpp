@@ -13,6 +13,23 @@ using namespace std::chrono_literals;
 
 namespace
 {
+int stepWithTitle(const ActionPlan &plan, QStringView start)
+{
+    const auto found = std::ranges::find_if(plan.steps, [start](const Step &step) {
+        return logText(step.info.title).startsWith(start);
+    });
+    if (found == plan.steps.end())
+        qFatal("No such step: %s", qPrintable(start.toString()));
+    return int(found - plan.steps.begin());
+}
+
+// node1 has a saved copy, and the jobs are still paused.
+void restoreUntilSaved(FailedOffice &office)
+{
+    const ActionPlan plan = office.cluster.plan(restoreNode1);
+    office.run(plan, {stepWithTitle(plan, u"Resume these"), FaultKind::FailingCommand});
+}
+
 const Verb unprotect200{.kind = VerbKind::UnprotectGuest, .vmid = 200};
 
 // Container 200 is outside HA, and has a job that Binôme may delete.
@@ -60,6 +77,83 @@ private slots:
             const QString refusal = office.run(office.cluster.plan({.kind = kind, .vmid = 200}));
             QVERIFY2(refusal.contains(u"node2 has the only copy"), qPrintable(refusal));
         }
+    }
+
+    // Proxmox VE then takes the user's snapshot as its base.
+    void writesWithoutACommonReplicationSnapshotAreSaved()
+    {
+        FailedOffice office(Watched::No,
+                            u"on node1 zfs snapshot rpool/data/subvol-200-disk-0@mine; wait 1000; "
+                            "power-off node1; wait 300; replication-snapshots-destroy 200"_s);
+        QCOMPARE(office.problem(u"data.newerWrites:200"_s).remedy, Remedy::PauseReplication);
+        QCOMPARE(office.run(office.plan(VerbKind::PauseReplication)), QString());
+        office.cluster.play(u"power-on node1; wait 300"_s);
+        QCOMPARE(office.problem(u"data.newerWrites:200"_s).remedy, Remedy::RestoreNode);
+        const Problem paused = office.problem(u"replica.disabled:200"_s);
+        QVERIFY(logText(paused.nextStep).contains(u"restore node1"));
+        QCOMPARE(paused.remedy, Remedy::None);
+        QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
+        QCOMPARE(office.erasedVolumes(), QStringList());
+    }
+
+    void aSecondFailoverFromTheSameReplicaGetsItsOwnCopy()
+    {
+        FailedOffice office;
+        restoreUntilSaved(office);
+        QVERIFY(office.isSaved("subvol-200-disk-0"));
+        const auto firstWrites = office.lastWrites;
+        office.cluster.play(u"power-off node2; wait 400; power-on node2; wait 300; "
+                            "power-off node1; wait 400"_s);
+        office.noteLastWrites();
+        QVERIFY(!office.isSaved("subvol-200-disk-0"));
+        QCOMPARE(office.problem(u"data.newerWrites:200"_s).node, nodeName(1));
+        QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
+        QCOMPARE(office.erasedVolumes(), QStringList());
+        office.lastWrites = firstWrites;
+        QVERIFY(office.isSaved("subvol-200-disk-0"));
+    }
+
+    void aResumedRestorationMakesNoSecondCopy()
+    {
+        FailedOffice office;
+        restoreUntilSaved(office);
+        office.cluster.pass(1min);
+        QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
+        QCOMPARE(office.cluster.state().node(1).pool.saved.value().size(), 3U);
+    }
+
+    void aGuestThatReturnsDuringTheCopyIsNotCalledSaved()
+    {
+        FailedOffice office(Watched::Yes);
+        bool hasMoved = false;
+        office.beforeCommand = [&](const Command &command) {
+            if (command.shownAs.contains(u"zfs send") && !std::exchange(hasMoved, true))
+                office.cluster.play(u"on node2 ha-manager relocate ct:200 node1; wait 120"_s);
+        };
+        const QString result = office.resultOf(office.cluster.plan(restoreNode1)).text();
+        QCOMPARE(office.erasedVolumes(), QStringList{u"subvol-200-disk-0"_s});
+        QVERIFY2(result.contains(u"erased any newer writes of these guests: 200"),
+                 qPrintable(result));
+        QVERIFY2(!result.contains(u"200 proxy ("), qPrintable(result));
+        QCOMPARE(office.cluster.state().node(1).pool.saved.value().size(), 2U);
+        office.cluster.pass(10min);
+        const QString loss
+            = logText(office.watcher->monitor().incidents().records().last().dataLossDetail);
+        QVERIFY2(loss.endsWith(u"erased any newer writes of these guests: 200"), qPrintable(loss));
+    }
+
+    void aCopyOnTheOtherNodeDoesNotCountForAnIncident()
+    {
+        FailedOffice office(Watched::Yes);
+        restoreUntilSaved(office);
+        office.cluster.play(u"wait 600; power-off node2; wait 400; on node1 pvesr enable 101-0; "
+                            "on node1 pvesr enable 200-0; power-on node2; wait 2400"_s);
+        QVERIFY(!office.cluster.state().node(2).pool.saved);
+        const QList<IncidentRecord> &incidents = office.watcher->monitor().incidents().records();
+        const IncidentRecord *second = firstWith(incidents, &IncidentRecord::subject, u"node2"_s);
+        QVERIFY(second);
+        const QString loss = logText(second->dataLossDetail);
+        QVERIFY2(!loss.contains(u"saved copy") && loss.contains(u"has erased"), qPrintable(loss));
     }
 };
 

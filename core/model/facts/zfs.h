@@ -99,7 +99,7 @@ struct ZfsSavedCopy {
     QString dataset; // "rpool/data/binome-saved/1767225600-vm-100-disk-0"
     QString volume; // the dataset that it was copied from
     int guest = 0;
-    QDateTime replicatedAt; // the last replication before those writes
+    QDateTime takenAt; // by the node's clock; in release 1.1, the time of the last replication
     Bytes size;
     friend bool operator==(const ZfsSavedCopy &, const ZfsSavedCopy &) = default;
 };
@@ -113,6 +113,7 @@ struct ZfsVolumes {
     QMap<QString, ReplicationSnapshots> volumes = {}; // by dataset: "rpool/data/vm-100-disk-0"
     QMap<int, VolumeRole> roles = {}; // by guest; omits Replica
     QList<ZfsSavedCopy> savedCopies = {};
+    QStringList savedVolumes = {}; // the datasets that have not changed since a saved copy
     // Only in a predicted snapshot: the plan replicates these guests, which outdates their volumes.
     QList<int> plannedGuests = {};
     friend bool operator==(const ZfsVolumes &, const ZfsVolumes &) = default;

@@ -17,10 +17,10 @@ using namespace Qt::StringLiterals;
 namespace
 {
 // Unset unless the amount is known for every volume.
-std::optional<Bytes> writtenOnOldNode(const GuestReplication &job, const ClusterSnapshot &snapshot)
+std::optional<Bytes> writtenOnOldNode(const QList<VolumeReplica> &volumes)
 {
     std::optional<Bytes> sum;
-    for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
+    for (const VolumeReplica &volume : volumes) {
         if (!volume.writtenOnTarget && volume.state != VolumeState::Missing)
             return std::nullopt;
         sum = Bytes{sum.value_or(Bytes()).value + volume.writtenOnTarget.value_or(Bytes()).value};
@@ -28,32 +28,54 @@ std::optional<Bytes> writtenOnOldNode(const GuestReplication &job, const Cluster
     return sum;
 }
 
+// A rollback destroys the replication snapshots, after which a failover resembles a new job. Only
+// the other node's volumes tell them apart, and a first run creates those itself.
+bool mayHaveLostItsBase(const GuestReplication &job, const Machine &owner, const Machine &old,
+                        const QList<VolumeReplica> &volumes)
+{
+    const std::optional<ZfsVolumes> &listing = owner.zfsVolumes.value;
+    const PveReplicationRun run = lastKnownRunOf(job.guest, owner, old.name);
+    if (!listing || listing->roles.value(job.guest) != VolumeRole::Unsynced
+        || !freshFact(owner, owner.pveReplicationRuns) || run.last)
+        return false;
+    if (!old.zfsVolumes.value)
+        return !isMachineReachable(old);
+    return (!run.running || !isMachineReachable(old))
+        && firstOf(volumes,
+                   [](const VolumeReplica &volume) { return volume.existsOnTarget == true; });
+}
+
 std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &node,
-                                                 const ZfsReplica &replica,
+                                                 const GuestReplication &job,
                                                  const ClusterSnapshot &snapshot)
 {
     const Machine &owner = node.machine;
-    if (!runsOnReceivedReplica(owner, replica))
-        return std::nullopt;
-    const GuestReplication *job
-        = firstWith(node.reported.copies, &GuestReplication::guest, replica.guest);
-    if (!job)
-        return std::nullopt;
     // The scheduler reverses the job up to a minute after the failover.
-    const NodeName oldNode = job->target == owner.name ? peerOf(snapshot, owner.name) : job->target;
-    const std::optional<Bytes> written = writtenOnOldNode(*job, snapshot);
-    const Machine &old = machineOf(snapshot, oldNode);
-    // The scheduler may discard the job's state during a migration.
-    if (oldNode.isEmpty() || written == Bytes() || areWritesSaved(job->guest, old)
-        || hasMigratedSince(old, job->guest, replica.takenAt))
+    const NodeName oldNode = job.target == owner.name ? peerOf(snapshot, owner.name) : job.target;
+    if (oldNode.isEmpty() || lastKnownRunOf(job.guest, owner, oldNode).last
+        || replicationSourceOf(job.guest, snapshot) != owner.name)
         return std::nullopt;
-    return FailedOverGuest{
-        .job = *job,
-        .guestName = longGuestName(job->guest, node.reported.settings.value(job->guest).name),
-        .oldNode = oldNode,
-        .owner = owner.name,
-        .evidence = {owner.zfsReplicas.evidence, replicasSentBy(owner).evidence},
-        .written = written};
+    const Machine &old = machineOf(snapshot, oldNode);
+    const QList<VolumeReplica> volumes = volumeReplicasOf(job, snapshot);
+    // The last list is used even if the probe fails, because only a run ends the risk.
+    const ZfsReplicas replicas = owner.zfsReplicas.value.value_or(ZfsReplicas());
+    const ZfsReplica *replica = firstWith(replicas, &ZfsReplica::guest, job.guest);
+    const bool hasBase = replica && runsOnReceivedReplica(owner, *replica);
+    if (!hasBase && !mayHaveLostItsBase(job, owner, old, volumes))
+        return std::nullopt;
+    const std::optional<Bytes> written = writtenOnOldNode(volumes);
+    // The scheduler may discard the job's state during a migration.
+    if (written == Bytes() || areWritesSaved(job.guest, old, snapshot)
+        || (replica && hasMigratedSince(old, job.guest, replica->takenAt)))
+        return std::nullopt;
+    return FailedOverGuest{.job = job,
+                           .guestName
+                           = longGuestName(job.guest, node.reported.settings.value(job.guest).name),
+                           .oldNode = oldNode,
+                           .owner = owner.name,
+                           .evidence = {owner.zfsReplicas.evidence, replicasSentBy(owner).evidence},
+                           .written = written,
+                           .hasBase = hasBase};
 }
 
 bool areAllPaused(const QList<FailedOverGuest> &all)
@@ -77,6 +99,11 @@ Problem newerWritesProblem(const FailedOverGuest &writes, const Message &advice)
                     .nextStep = advice,
                     .node = writes.oldNode,
                     .guest = writes.job.guest};
+    if (!writes.hasBase)
+        problem.consequence
+            = Message::tr("%1 has no replication snapshot on %3, so any newer writes on %2 cannot "
+                          "be measured. The next replication or migration to %2 can erase them",
+                          {writes.guestName, oldNode, writes.owner.text()});
     if (writes.written)
         problem.consequence
             = Message::tr("%1 failed over to its replica on %3, and %2 holds %4 of newer writes. "
@@ -94,9 +121,8 @@ QList<FailedOverGuest> newerWritesOf(const ClusterSnapshot &snapshot)
 {
     QList<FailedOverGuest> all;
     for (const NodeFact<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
-        // The last list is used even if the probe fails, because only a run ends the risk.
-        for (const ZfsReplica &replica : node.machine.zfsReplicas.value.value_or(ZfsReplicas())) {
-            if (const auto guest = failedOverGuestOf(node, replica, snapshot))
+        for (const GuestReplication &job : node.reported.copies) {
+            if (const auto guest = failedOverGuestOf(node, job, snapshot))
                 all << *guest;
         }
     }
@@ -107,9 +133,9 @@ bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(
         reportsOfFact(snapshot, &Machine::guestStorage), [&](const NodeFact<GuestStorage> &node) {
-            const ZfsReplicas replicas = node.machine.zfsReplicas.value.value_or(ZfsReplicas());
-            const ZfsReplica *replica = firstWith(replicas, &ZfsReplica::guest, guest);
-            return replica && failedOverGuestOf(node, *replica, snapshot);
+            const GuestReplication *job
+                = firstWith(node.reported.copies, &GuestReplication::guest, guest);
+            return job && failedOverGuestOf(node, *job, snapshot);
         });
 }
 
@@ -139,10 +165,6 @@ void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot)
         ofNode.removeIf(
             [&writes](const FailedOverGuest &other) { return other.oldNode != writes.oldNode; });
         const Message advice = newerWritesAdvice(ofNode);
-        for (Problem &problem : problems) {
-            if (problem.kind == ProblemKind::Replica && problem.guest == writes.job.guest)
-                problem.nextStep = advice;
-        }
         Problem atRisk = newerWritesProblem(writes, advice);
         const bool isBack = isMachineReachable(machineOf(snapshot, writes.oldNode));
         atRisk.remedy

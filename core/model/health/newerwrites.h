@@ -16,6 +16,7 @@ struct FailedOverGuest {
     NodeName owner; // the node that has the guest now
     QList<EvidenceRef> evidence;
     std::optional<Bytes> written = {}; // unset until the volumes of the old node have been read
+    bool hasBase = true; // the owner still has the replication snapshot that it received
 };
 
 // The guests that have failed over and have not been replicated since, unless the volumes of the
@@ -26,6 +27,5 @@ bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot); // whether 
 // How to keep the writes, with the commands that do so. `all` must not be empty.
 Message newerWritesAdvice(const QList<FailedOverGuest> &all);
 
-// Adds a problem for each such guest, and replaces the advice to replicate it again.
 void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot);
 } // namespace Core

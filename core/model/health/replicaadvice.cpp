@@ -47,10 +47,14 @@ Message replicaAdvice(ReplicaState state)
 void guardAdviceOnReplicas(Problems &problems)
 {
     for (const Problem &cause : Problems(problems)) {
-        if (cause.specificCode != u"replica.only-copy")
+        const bool isOnlyCopy = cause.specificCode == u"replica.only-copy";
+        const bool hasNewerWrites = cause.kind == ProblemKind::NewerWrites;
+        if (!isOnlyCopy && !hasNewerWrites)
             continue;
         for (Problem &problem : problems) {
-            if (problem.guest == cause.guest && startsGuest(problem))
+            const bool replicates = problem.kind == ProblemKind::Replica
+                && problem.specificCode != u"replica.only-copy";
+            if (problem.guest == cause.guest && (isOnlyCopy ? startsGuest(problem) : replicates))
                 deferTo(cause, problem);
         }
     }

@@ -43,28 +43,47 @@ QList<SavedWrites> savedWritesOf(const ClusterSnapshot &snapshot)
     return all;
 }
 
-bool areWritesSaved(int guest, const Machine &node)
+QStringList replicatedDatasetsOf(int guest, const ClusterSnapshot &snapshot)
 {
-    const std::optional<ZfsVolumes> &listing = node.zfsVolumes.value;
-    if (!listing || !firstWith(listing->savedCopies, &ZfsSavedCopy::guest, guest))
-        return false;
-    for (auto volume = listing->volumes.cbegin(); volume != listing->volumes.cend(); ++volume) {
-        const auto isItsCopy = [&volume](const ZfsSavedCopy &copy) {
-            return copy.volume == volume.key()
-                && firstWith(*volume, &ReplicationSnapshot::takenAt, copy.replicatedAt);
-        };
-        const int owner = volume.key().section(u'/', -1).section(u'-', 1, 1).toInt();
-        if (owner == guest && !volume->isEmpty()
-            && std::ranges::none_of(listing->savedCopies, isItsCopy))
-            return false;
+    const auto nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    if (nodes.empty())
+        return {};
+    const GuestStorage &files = nodes.front().reported;
+    QStringList datasets;
+    for (const GuestDisk &disk : startupOf(guest, files).disks + files.kept) {
+        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
+        if (disk.guest == guest && storage && isReplicable(disk, *storage) && !isCloudInit(disk))
+            datasets << storage->dataset + u'/' + disk.volume.section(u'/', -1);
     }
-    return true;
+    datasets.removeDuplicates();
+    return datasets;
+}
+
+QStringList listedDatasetsOf(int guest, const Machine &node, const ClusterSnapshot &snapshot)
+{
+    QStringList datasets = replicatedDatasetsOf(guest, snapshot);
+    datasets.removeIf([&node](const QString &dataset) {
+        return !node.zfsVolumes.value || !node.zfsVolumes.value->volumes.contains(dataset);
+    });
+    return datasets;
+}
+
+bool areWritesSaved(int guest, const Machine &node, const ClusterSnapshot &snapshot)
+{
+    // The guest may have run there again since an earlier listing.
+    const ZfsVolumes *listing = freshFact(node, node.zfsVolumes);
+    if (!listing || listing->savedVolumes.isEmpty() || listing->roles.contains(guest))
+        return false;
+    const QStringList datasets = listedDatasetsOf(guest, node, snapshot);
+    return !datasets.isEmpty() && std::ranges::all_of(datasets, [listing](const QString &dataset) {
+        return listing->savedVolumes.contains(dataset);
+    });
 }
 
 Message savedWritesReadingAdvice(const SavedWrites &saved)
 {
     const ZfsSavedCopy &newest
-        = *std::ranges::max_element(saved.copies, std::ranges::less(), &ZfsSavedCopy::replicatedAt);
+        = *std::ranges::max_element(saved.copies, std::ranges::less(), &ZfsSavedCopy::takenAt);
     const QList<Argument> place{saved.node.text(), newest.dataset};
     return newest.volume.section(u'/', -1).startsWith(u"subvol-")
         ? Message::tr("To read the files, run “zfs mount %2” on %1. Discard the copy when you no "

@@ -17,9 +17,11 @@ struct SavedWrites {
 };
 
 QList<SavedWrites> savedWritesOf(const ClusterSnapshot &snapshot); // as each node last listed them
-// Whether the node has a copy of each of the guest's replicated volumes, made since their last
-// replication.
-bool areWritesSaved(int guest, const Machine &node);
+// The datasets that the guest's job replicates, and those of them that `node` last listed.
+QStringList replicatedDatasetsOf(int guest, const ClusterSnapshot &snapshot);
+QStringList listedDatasetsOf(int guest, const Machine &node, const ClusterSnapshot &snapshot);
+// Whether the node has a copy of the current state of each of them.
+bool areWritesSaved(int guest, const Machine &node, const ClusterSnapshot &snapshot);
 Message savedWritesReadingAdvice(const SavedWrites &saved);
 Problems savedWritesProblems(const ClusterSnapshot &snapshot);
 } // namespace Core

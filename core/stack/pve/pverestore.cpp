@@ -57,17 +57,12 @@ QStringList idsOfJobs(const GuestJobs &jobs, std::optional<bool> disabled = {})
 
 GuestVolumes replicatedVolumesOf(int guest, const ClusterSnapshot &snapshot)
 {
-    GuestVolumes volumes{.guest = guest};
     const auto nodes = reportsOfFact(snapshot, &Machine::guestStorage);
-    const GuestStorage files = nodes.empty() ? GuestStorage() : nodes.front().reported;
-    volumes.name = longGuestName(guest, files.settings.value(guest).name);
-    for (const GuestDisk &disk : startupOf(guest, files).disks + files.kept) {
-        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
-        if (disk.guest == guest && storage && isReplicable(disk, *storage))
-            volumes.datasets << storage->dataset + u'/' + disk.volume.section(u'/', -1);
-    }
-    volumes.datasets.removeDuplicates();
-    return volumes;
+    const VmName name
+        = nodes.empty() ? VmName() : nodes.front().reported.settings.value(guest).name;
+    return {.guest = guest,
+            .name = longGuestName(guest, name),
+            .datasets = replicatedDatasetsOf(guest, snapshot)};
 }
 
 // Without these facts, a job that erases writes would go unnoticed.

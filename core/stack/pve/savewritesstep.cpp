@@ -38,72 +38,85 @@ QString copyPreviewOf(const QString &volume)
                                            volume.section(u'/', -1));
 }
 
-Expected<QStringList> askZfs(Shell &shell, const NodeName &node, const Command &command,
-                             const QString &fact)
+tl::unexpected<Error> unexpectedZfsOutput(const QString &output = {})
 {
-    return runChecked(shell, node, command).map([&fact](const CommandOutput &output) {
-        return parseSurveyFacts(output.out).value(fact);
+    return failure(ErrorKind::ParseFailed, Message::tr("The machine sent an unexpected response"),
+                   output);
+}
+
+Expected<SurveyFacts> askZfs(Shell &shell, const NodeName &node, const Command &command)
+{
+    return runChecked(shell, node, command).map([](const CommandOutput &output) {
+        return parseSurveyFacts(output.out);
     });
 }
 
-// The newest replication snapshot that both nodes have of each volume. The next run rolls back to
-// it.
-Expected<QStringList> commonSnapshots(Shell &shell, const NodeName &node, const NodeName &owner,
-                                      const QStringList &volumes)
+// For a function that prints one line for each of its arguments.
+Expected<QStringList> askZfsForEach(Shell &shell, const NodeName &node, const Command &command,
+                                    const QString &fact, qsizetype count)
+{
+    return askZfs(shell, node, command).and_then([&](const SurveyFacts &facts) {
+        const QStringList lines = facts.value(fact);
+        return lines.size() == count ? Expected<QStringList>(lines) : unexpectedZfsOutput();
+    });
+}
+
+// Each volume that `node` has, as "VOLUME@BASE" if both nodes have a replication snapshot of it.
+// The next run rolls back to the newest of them, or else to a user's snapshot.
+Expected<QStringList> volumesWithBases(Shell &shell, const NodeName &node, const NodeName &owner,
+                                       const QStringList &volumes)
 {
     const Command list
         = savedWritesCommand(u"list_snapshots"_s, volumes, u"zfs list -t snapshot"_s);
-    const Expected<QStringList> received = askZfs(shell, owner, list, u"snapshot"_s);
+    const Expected<SurveyFacts> received = askZfs(shell, owner, list);
     if (!received)
-        return received;
-    return askZfs(shell, node, list, u"snapshot"_s).map([&received](const QStringList &sent) {
-        QMap<QString, QString> byVolume;
-        for (const QString &snapshot : sent) {
-            if (const QString volume = snapshot.section(u'@', 0, 0);
-                received->contains(snapshot) && !byVolume.contains(volume))
-                byVolume.insert(volume, snapshot);
+        return tl::unexpected(received.error());
+    return askZfs(shell, node, list).map([&received](const SurveyFacts &sent) {
+        const QStringList snapshots = sent.value(u"snapshot"_s);
+        QStringList found = sent.value(u"volume"_s);
+        for (QString &volume : found) {
+            if (const QString *base = firstOf(snapshots, [&](const QString &snapshot) {
+                    return snapshot.startsWith(volume + u'@')
+                        && received->value(u"snapshot"_s).contains(snapshot);
+                }))
+                volume = base->section(u'\t', 0, 0);
         }
-        return byVolume.values();
+        return found;
     });
 }
 
 struct LeftVolume {
     QString dataset;
-    QString replicatedAt; // in seconds
-    Bytes written;
+    std::optional<Bytes> written; // unset without a base
     Bytes spaceForCopy; // 0 if it has been saved
     Bytes available;
 };
 
 Expected<LeftVolume> parseLeftVolume(const QString &line)
 {
-    std::array<qint64, 3> sizes{};
-    for (size_t field = 0; field < sizes.size(); ++field) {
+    const auto sizeAt = [&line](int field) -> std::optional<Bytes> {
         bool isNumber = false;
-        sizes.at(field) = line.section(u' ', int(field), int(field)).left(18).toLongLong(&isNumber);
-        if (!isNumber || sizes.at(field) < 0)
-            return failure(ErrorKind::ParseFailed,
-                           Message::tr("The machine sent an unexpected response"), line);
-    }
-    const QString snapshot = line.section(u' ', 3);
-    return LeftVolume{.dataset = snapshot.section(u'@', 0, 0),
-                      .replicatedAt = snapshot.section(u'_', -3, -3),
-                      .written = {sizes[0]},
-                      .spaceForCopy = {sizes[1]},
-                      .available = {sizes[2]}};
+        const qint64 size = line.section(u' ', field, field).left(18).toLongLong(&isNumber);
+        return isNumber && size >= 0 ? std::optional(Bytes{size}) : std::nullopt;
+    };
+    const std::optional<Bytes> space = sizeAt(1);
+    const std::optional<Bytes> available = sizeAt(2);
+    if (!space || !available)
+        return unexpectedZfsOutput(line);
+    return LeftVolume{.dataset = line.section(u' ', 3),
+                      .written = sizeAt(0),
+                      .spaceForCopy = *space,
+                      .available = *available};
 }
 
 Expected<QList<LeftVolume>> measureVolumes(Shell &shell, const NodeName &node,
-                                           const QStringList &snapshots)
+                                           const QStringList &bases)
 {
     const Expected<QStringList> lines
-        = askZfs(shell, node, savedWritesCommand(u"measure"_s, snapshots, u"zfs get written@"_s),
-                 u"volume"_s);
+        = askZfsForEach(shell, node, savedWritesCommand(u"measure"_s, bases, u"zfs get written@"_s),
+                        u"volume"_s, bases.size());
     if (!lines)
         return tl::unexpected(lines.error());
-    if (lines->size() != snapshots.size())
-        return failure(ErrorKind::ParseFailed,
-                       Message::tr("The machine sent an unexpected response"));
     QList<LeftVolume> volumes;
     for (const QString &line : *lines) {
         const Expected<LeftVolume> volume = parseLeftVolume(line);
@@ -115,53 +128,37 @@ Expected<QList<LeftVolume>> measureVolumes(Shell &shell, const NodeName &node,
 }
 
 struct LeftGuest {
+    int id = 0;
     QString name;
     QList<LeftVolume> volumes;
-    Bytes written() const
+    QStringList marks = {}; // the snapshot of each volume: "VOLUME TIME GUID"
+
+    // The disks of a guest belong together, so all are saved if one may have changed.
+    bool needsCopy() const
+    {
+        return std::ranges::any_of(volumes, [](const LeftVolume &volume) {
+            return !volume.written || *volume.written > rootBlockWrites;
+        });
+    }
+
+    Message nameWithAmount() const
     {
         Bytes sum;
-        for (const LeftVolume &volume : volumes)
-            sum.value += volume.written.value;
-        return sum;
+        for (const LeftVolume &volume : volumes) {
+            if (!volume.written)
+                return Message::tr("%1 (amount unknown)", {name});
+            sum.value += volume.written->value;
+        }
+        return Message::tr("%1 (%2)", {name, sum});
     }
 };
 
-bool hasReplicatedTo(const NodeName &node, int guest, const Machine &owner)
+// A migration replicates even while the job is paused, and takes the job's state along.
+bool isOverwritten(int guest, const NodeName &node, const NodeName &owner,
+                   const ClusterSnapshot &snapshot)
 {
-    return lastKnownRunOf(guest, owner, node).last.has_value();
-}
-
-// The disks of a guest belong together, so all are saved if one has changed.
-Expected<QList<LeftGuest>> findLeftWrites(Shell &shell, const NodeName &node, const NodeName &owner,
-                                          const QList<GuestVolumes> &guests)
-{
-    const SnapshotPtr now = shell.freshSnapshot();
-    QList<LeftGuest> found;
-    QStringList erased;
-    for (const GuestVolumes &guest : guests) {
-        if (hasReplicatedTo(node, guest.guest, machineOf(*now, owner))) {
-            erased << guest.name;
-            continue;
-        }
-        const Expected<QList<LeftVolume>> volumes
-            = commonSnapshots(shell, node, owner, guest.datasets)
-                  .and_then([&](const QStringList &snapshots) {
-                      return measureVolumes(shell, node, snapshots);
-                  });
-        if (!volumes)
-            return tl::unexpected(volumes.error());
-        if (std::ranges::any_of(*volumes, [](const LeftVolume &volume) {
-                return volume.written > rootBlockWrites;
-            }))
-            found << LeftGuest{guest.name, *volumes};
-    }
-    if (!erased.isEmpty())
-        shell.reportFinding(
-            {.id = u"restore.erased"_s,
-             .severity = Severity::Warning,
-             .text = Message::tr("Replication has erased any newer writes of these guests: %1",
-                                 {erased.join(u", ")})});
-    return found;
+    return lastKnownRunOf(guest, machineOf(snapshot, owner), node).last
+        || replicationSourceOf(guest, snapshot) == node;
 }
 
 Expected<void> checkRoomForCopies(const NodeName &node, const QList<LeftGuest> &guests)
@@ -186,38 +183,129 @@ Expected<void> checkRoomForCopies(const NodeName &node, const QList<LeftGuest> &
     return {};
 }
 
-Expected<void> saveVolume(Shell &shell, const NodeName &node, const LeftVolume &volume)
+Expected<void> saveVolume(Shell &shell, const NodeName &node, const QString &mark)
 {
-    const QStringList arguments{volume.dataset, volume.replicatedAt};
-    Command save = savedWritesCommand(u"save"_s, arguments, copyPreviewOf(volume.dataset));
+    const QString dataset = mark.section(u' ', 0, -3);
+    const QStringList arguments{dataset, mark.section(u' ', -2, -2), mark.section(u' ', -1)};
+    Command save = savedWritesCommand(u"save"_s, arguments, copyPreviewOf(dataset));
     save.timeout = longestLocalCopy;
-    shell.reportProgress({Message::tr("Saving %1", {volume.dataset}), {}});
+    shell.reportProgress({Message::tr("Saving %1", {dataset}), {}});
     return runExpectingSuccess(shell, node, detachedCommand(save)).and_then([&] {
-        return runExpectingSuccess(
-            shell, node, savedWritesCommand(u"is_saved"_s, arguments, u"zfs list -t snapshot"_s));
+        return runExpectingSuccess(shell, node,
+                                   savedWritesCommand(u"is_saved"_s, arguments, u"zfs get guid"_s));
     });
 }
 
-Expected<void> saveLeftWrites(Shell &shell, const NodeName &node, const QList<LeftGuest> &guests)
+class WritesRescue
 {
-    if (Expected<void> room = checkRoomForCopies(node, guests); !room)
-        return room;
-    MessageList amounts;
-    for (const LeftGuest &guest : guests) {
-        for (const LeftVolume &volume : guest.volumes) {
-            if (Expected<void> saved = saveVolume(shell, node, volume); !saved)
-                return saved;
-        }
-        amounts << Message::tr("%1 (%2)", {guest.name, guest.written()});
+public:
+    WritesRescue(Shell &shell, NodeName node, NodeName owner)
+        : m_shell(shell), m_node(std::move(node)), m_owner(std::move(owner))
+    {
     }
-    if (!amounts.isEmpty())
-        shell.reportFinding(
+
+    Expected<void> run(const QList<GuestVolumes> &guests)
+    {
+        Expected<void> done = measure(guests)
+                                  .and_then([this] { return checkRoomForCopies(m_node, m_left); })
+                                  .and_then([this] { return takeSnapshots(); })
+                                  .and_then([this] { return copySnapshots(); });
+        report();
+        return done;
+    }
+
+private:
+    Expected<void> measure(const QList<GuestVolumes> &guests);
+    Expected<void> takeSnapshots();
+    Expected<void> copySnapshots();
+    void report();
+
+    Shell &m_shell;
+    NodeName m_node;
+    NodeName m_owner;
+    QList<LeftGuest> m_left;
+    MessageList m_saved;
+    QStringList m_erased;
+};
+
+Expected<void> WritesRescue::measure(const QList<GuestVolumes> &guests)
+{
+    QList<LeftGuest> measured;
+    for (const GuestVolumes &guest : guests) {
+        const Expected<QList<LeftVolume>> volumes
+            = volumesWithBases(m_shell, m_node, m_owner, guest.datasets)
+                  .and_then(std::bind_front(measureVolumes, std::ref(m_shell), m_node));
+        if (!volumes)
+            return tl::unexpected(volumes.error());
+        measured << LeftGuest{guest.guest, guest.name, *volumes};
+    }
+    const SnapshotPtr now = m_shell.freshSnapshot();
+    for (const LeftGuest &guest : std::as_const(measured)) {
+        if (isOverwritten(guest.id, m_node, m_owner, *now))
+            m_erased << guest.name;
+        else if (guest.needsCopy())
+            m_left << guest;
+    }
+    return {};
+}
+
+// A snapshot has the old node's data only if the guest was still not replicated after it was taken.
+Expected<void> WritesRescue::takeSnapshots()
+{
+    for (LeftGuest &guest : m_left) {
+        QStringList datasets;
+        for (const LeftVolume &volume : std::as_const(guest.volumes))
+            datasets << volume.dataset;
+        const Expected<QStringList> marks = askZfsForEach(
+            m_shell, m_node, savedWritesCommand(u"mark"_s, datasets, u"zfs snapshot"_s),
+            u"marked"_s, datasets.size());
+        if (!marks)
+            return tl::unexpected(marks.error());
+        guest.marks = *marks;
+    }
+    const SnapshotPtr now = m_shell.freshSnapshot();
+    for (const LeftGuest &guest : std::exchange(m_left, {})) {
+        if (isOverwritten(guest.id, m_node, m_owner, *now))
+            m_erased << guest.name;
+        else
+            m_left << guest;
+    }
+    return {};
+}
+
+// A replication destroys the snapshot, so that its copy fails.
+Expected<void> WritesRescue::copySnapshots()
+{
+    for (const LeftGuest &guest : std::as_const(m_left)) {
+        Expected<void> copied;
+        for (const QString &mark : guest.marks)
+            copied = copied.and_then([&] { return saveVolume(m_shell, m_node, mark); });
+        if (copied)
+            m_saved << guest.nameWithAmount();
+        else if (copied.error().kind == ErrorKind::CommandFailed
+                 && isOverwritten(guest.id, m_node, m_owner, *m_shell.freshSnapshot()))
+            m_erased << guest.name;
+        else
+            return copied;
+    }
+    return {};
+}
+
+void WritesRescue::report()
+{
+    if (!m_erased.isEmpty())
+        m_shell.reportFinding(
+            {.id = u"restore.erased"_s,
+             .severity = Severity::Warning,
+             .text = Message::tr("Replication has erased any newer writes of these guests: %1",
+                                 {m_erased.join(u", ")})});
+    if (!m_saved.isEmpty())
+        m_shell.reportFinding(
             {.id = u"restore.saved"_s,
              .severity = Severity::Note,
              .text = Message::tr("These guests wrote on %1 after their last replication, and a "
                                  "read-only copy of their disks is saved there: %2",
-                                 {node.text(), amounts})});
-    return {};
+                                 {m_node.text(), m_saved})});
 }
 } // namespace
 
@@ -228,10 +316,7 @@ Step saveWritesStep(const NodeName &node, const NodeName &owner, const QList<Gue
         for (const QString &volume : guest.datasets)
             previews << node.text() + u"# "_s + copyPreviewOf(volume);
     }
-    const auto save = [=](Shell &shell) {
-        return findLeftWrites(shell, node, owner, guests)
-            .and_then(std::bind_front(saveLeftWrites, std::ref(shell), node));
-    };
+    const auto save = [=](Shell &shell) { return WritesRescue(shell, node, owner).run(guests); };
     return selfVerifyingStep({.title = Message::tr("Save the newer writes on %1", {node.text()}),
                               .preview = previews.join(u'\n'),
                               .timeout = longestLocalCopy,

@@ -15,8 +15,8 @@ struct GuestVolumes {
     QStringList datasets;
 };
 
-// Copies the volumes of each guest that wrote on `node` after its last replication to `owner`.
-// Copies nothing unless there is room for all.
+// Copies the volumes of each guest that may have written on `node` after its last replication to
+// `owner`. Copies nothing unless there is room for all.
 Step saveWritesStep(const NodeName &node, const NodeName &owner, const QList<GuestVolumes> &guests);
 Step discardWritesStep(const SavedWrites &saved);
 } // namespace Core
