@@ -155,6 +155,59 @@ private slots:
         const QString loss = logText(second->dataLossDetail);
         QVERIFY2(!loss.contains(u"saved copy") && loss.contains(u"has erased"), qPrintable(loss));
     }
+
+    void bringingTheNodeBackErasesNothing_data()
+    {
+        QTest::addColumn<int>("verb");
+        QTest::addColumn<QString>("events");
+        const QString off = u"wait 100; power-off node1; wait 300"_s;
+        const QString hung = off + u"; power-on node1; wait 5; hang node1; wait 30"_s;
+        QTest::newRow("power on") << int(VerbKind::PowerOn) << off;
+        QTest::newRow("power cycle") << int(VerbKind::PowerCycle) << hung;
+        QTest::newRow("reset") << int(VerbKind::PowerReset) << hung;
+        QTest::newRow("fence") << int(VerbKind::Fence) << hung;
+        QTest::newRow("cold start") << int(VerbKind::ColdStart) << off;
+        QTest::newRow("cold start of both")
+            << int(VerbKind::ColdStart) << off + u"; power-off node2; wait 60"_s;
+    }
+
+    void bringingTheNodeBackErasesNothing()
+    {
+        QFETCH(const int, verb);
+        QFETCH(const QString, events);
+        FailedOffice office(Watched::No, events);
+        const NodeName first = nodeName(VerbKind(verb) == VerbKind::ColdStart ? 2 : 1);
+        QCOMPARE(office.run(office.cluster.plan({VerbKind(verb), first})), QString());
+        office.cluster.pass(40min);
+        QCOMPARE(office.erasedVolumes(), QStringList());
+        QCOMPARE(office.problem(u"data.newerWrites:101"_s).remedy, Remedy::RestoreNode);
+        QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
+        QCOMPARE(office.erasedVolumes(), QStringList());
+        QCOMPARE(office.cluster.troubles(), QStringList());
+    }
+
+    // HA decides only after the confirmation whether the guests fail over or restart in place.
+    void aPowerOnBeforeTheFailoverErasesNothing()
+    {
+        std::set<int> hosts;
+        for (int wait = 15; wait <= 195; wait += 15) {
+            FailedOffice office(Watched::No, u"wait 100; power-off node1; wait %1"_s.arg(wait));
+            QCOMPARE(office.run(office.plan(VerbKind::PowerOn)), QString());
+            office.cluster.pass(20min);
+            const int host = office.cluster.state().hostOf(101);
+            hosts.insert(host);
+            QCOMPARE(host == 1 ? office.cluster.troubles() : office.erasedVolumes(), QStringList());
+        }
+        QCOMPARE(hosts, (std::set{1, 2}));
+    }
+
+    void theBannerMentionsTheWrites()
+    {
+        const Problem banner = urgentProblem(FailedOffice().problems()).value();
+        QCOMPARE(banner.remedy, Remedy::RestoreNode);
+        QVERIFY(logText(banner.summary).contains(u"newer writes"));
+        QVERIFY(!logText(banner.nextStep).contains(u"then power it on"));
+    }
 };
 
 BINOME_TEST(TstOfficeCopies)

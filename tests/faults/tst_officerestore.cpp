@@ -20,23 +20,25 @@ class TstOfficeRestore : public QObject
 private slots:
     void theIncidentSaysWhatBecameOfTheLastWrites_data()
     {
-        QTest::addColumn<int>("verb");
+        QTest::addColumn<bool>("restores");
         QTest::addColumn<int>("erased");
         QTest::addColumn<QString>("fate");
-        QTest::newRow("power on") << int(VerbKind::PowerOn) << 3
-                                  << u"erased any newer writes of these guests: 101, 200"_s;
-        QTest::newRow("restore") << int(VerbKind::RestoreNode) << 0
-                                 << u"has a saved copy of these guests: 101, 200"_s;
+        QTest::newRow("unattended")
+            << false << 3 << u"erased any newer writes of these guests: 101, 200"_s;
+        QTest::newRow("restore") << true << 0 << u"has a saved copy of these guests: 101, 200"_s;
     }
 
     void theIncidentSaysWhatBecameOfTheLastWrites()
     {
-        QFETCH(const int, verb);
+        QFETCH(const bool, restores);
         QFETCH(const int, erased);
         QFETCH(const QString, fate);
         FailedOffice office(Watched::Yes);
-        const ActionPlan plan = office.cluster.plan({VerbKind(verb), nodeName(1)});
-        QVERIFY(FaultyConsole(office.cluster).runJob(plan).outcome.kind == OutcomeKind::Done);
+        const ActionPlan plan = office.cluster.plan(restoreNode1);
+        if (restores)
+            QVERIFY(FaultyConsole(office.cluster).runJob(plan).outcome.kind == OutcomeKind::Done);
+        else
+            office.cluster.play(u"power-on node1; wait 120"_s);
         office.cluster.pass(10min);
         QCOMPARE(office.erasedVolumes().size(), erased);
         const QList<IncidentRecord> &incidents = office.watcher->monitor().incidents().records();

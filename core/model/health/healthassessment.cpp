@@ -125,7 +125,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     countGuestsOfLostNodes(problems, m_guests, snapshot);
     addResourceDependencies(problems, m_guests, snapshot);
     addDefaultFixes(problems);
-    guardAdviceOnReplicas(problems);
+    guardAdviceOnReplicas(problems, snapshot);
     applyJobs(problems, snapshot);
     Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
                   .data = withOtherDataProblems(

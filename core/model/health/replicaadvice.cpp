@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/replicaadvice.h"
 
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+
 namespace Core
 {
 namespace
@@ -16,6 +19,29 @@ void deferTo(const Problem &cause, Problem &problem)
 {
     problem.remedy = Remedy::None;
     problem.nextStep = cause.nextStep;
+}
+
+// The node's own problem has the banner, and its usual advice is to power the node on.
+void mentionNewerWrites(Problem &lost, const Problems &problems, const ClusterSnapshot &snapshot)
+{
+    const Problem *writes = firstOf(problems, [&lost](const Problem &problem) {
+        return problem.kind == ProblemKind::NewerWrites && problem.node == lost.node;
+    });
+    if (!writes)
+        return;
+    if (!lost.summary.isEmpty())
+        lost.summary = Message::tr("%1. %2 may hold newer writes",
+                                   {MessageList{lost.summary}, lost.node.text()});
+    if (lost.remedy == Remedy::PowerOn)
+        lost.remedy = Remedy::RestoreNode;
+    // A node that was just told to start has its own advice.
+    if (lost.kind == ProblemKind::NodeLost && machineOf(snapshot, lost.node).order)
+        return;
+    lost.nextStep = writes->remedy == Remedy::PauseReplication
+        ? Message::tr(
+            "Restore redundancy saves its newer writes. If you start the node by hand, pause "
+            "replication first")
+        : Message::tr("Replication is paused. Restore redundancy saves its newer writes");
 }
 } // namespace
 
@@ -44,8 +70,12 @@ Message replicaAdvice(ReplicaState state)
     return {};
 }
 
-void guardAdviceOnReplicas(Problems &problems)
+void guardAdviceOnReplicas(Problems &problems, const ClusterSnapshot &snapshot)
 {
+    for (Problem &problem : problems) {
+        if (problem.kind == ProblemKind::NodeLost || problem.kind == ProblemKind::SwitchedOff)
+            mentionNewerWrites(problem, problems, snapshot);
+    }
     for (const Problem &cause : Problems(problems)) {
         const bool isOnlyCopy = cause.specificCode == u"replica.only-copy";
         const bool hasNewerWrites = cause.kind == ProblemKind::NewerWrites;

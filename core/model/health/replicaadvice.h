@@ -12,5 +12,5 @@ Message replicaAdvice(ReplicaState state); // empty if the problem's default app
 
 // Replaces the fixes of other problems that would lose writes, or that need a missing volume.
 // Runs after the default fixes have been added.
-void guardAdviceOnReplicas(Problems &problems);
+void guardAdviceOnReplicas(Problems &problems, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -4,7 +4,6 @@
 
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
-#include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/replicationjob.h"
@@ -108,24 +107,5 @@ void warnOfFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapsho
     if (plan.changes.nodes.contains(node)
         && firstWith(plan.findings, &Finding::id, QStringLiteral("data.failback")))
         plan.confirmation = {ConfirmationKind::TypeName, node.text(), true};
-}
-
-void warnOfResumedReplication(ActionPlan &plan, const NodeName &node,
-                              const ClusterSnapshot &snapshot)
-{
-    QList<FailedOverGuest> all = newerWritesOf(snapshot);
-    all.removeIf([&node](const FailedOverGuest &writes) { return writes.oldNode != node; });
-    if (all.isEmpty())
-        return;
-    QStringList guests;
-    for (const FailedOverGuest &writes : std::as_const(all))
-        guests << writes.guestName;
-    warn(plan, "data.newerWrites",
-         Message::tr("%1 may hold newer writes of %2 from before the failover. Once it has "
-                     "rejoined, the next replication erases them. %3",
-                     {node.text(), shortList(guests), MessageList{newerWritesAdvice(all)}}),
-         "rule 13", all.first().evidence);
-    for (const FailedOverGuest &writes : std::as_const(all))
-        warnOfErasingFailback(plan, writes, snapshot);
 }
 } // namespace Core

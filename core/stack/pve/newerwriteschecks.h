@@ -11,10 +11,7 @@ namespace Core
 // the plan also requires a typed confirmation.
 void warnOfErasedWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot);
 
-// For a plan that brings a node back into the cluster, where replication resumes by itself.
-void warnOfResumedReplication(ActionPlan &plan, const NodeName &node,
-                              const ClusterSnapshot &snapshot);
-// For a plan that saves the writes once the node is back. Requires a typed confirmation if HA would
+// For a plan that brings the node back. Requires a typed confirmation if HA would
 // erase them first.
 void warnOfFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 // For a plan that warns of a restart from the replica, so that no alert repeats the warning.

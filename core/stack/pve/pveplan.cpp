@@ -14,7 +14,6 @@
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
-#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/protectplan.h"
 #include "core/stack/pve/pvedrill.h"
 #include "core/stack/pve/pveguests.h"
@@ -27,6 +26,7 @@
 #include "core/stack/pve/pvewholecluster.h"
 #include "core/stack/pve/quorumnodeplans.h"
 #include "core/stack/pve/replicateplan.h"
+#include "core/stack/pve/returnpause.h"
 #include "core/stack/pve/takeoverplan.h"
 #include "core/stack/pve/zfsdiskplan.h"
 
@@ -53,16 +53,10 @@ ActionPlan planPlainGuest(const Verb &verb, const ClusterSnapshot &snapshot)
 }
 
 template <PlanOfVerb planner>
-ActionPlan withReturningNodeWarning(const Verb &verb, const ClusterSnapshot &snapshot)
+ActionPlan withPauseBeforeReturn(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    using enum VerbKind;
     ActionPlan plan = planner(verb, snapshot);
-    const bool boots = verb.kind == PowerOn || verb.kind == PowerCycle || verb.kind == PowerReset;
-    for (const NodeName &node : nodesOf(snapshot)) {
-        if (verb.kind == ColdStart || (boots && node == verb.node)
-            || plan.changes.nodes.value(node) == NodeChange::Joins)
-            warnOfResumedReplication(plan, node, snapshot);
-    }
+    pauseJobsBeforeReturn(plan, verb, snapshot);
     return plan;
 }
 
@@ -169,13 +163,13 @@ PlanOfVerb pvePlannerFor(VerbKind kind)
         {planWritesDiscard, {DiscardWrites}},
         {planZfsDiskReplacement, {ReplaceDisk}},
         {forPairOnly<planPveUpdate>, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
-        {forPairOnly<withReturningNodeWarning<planPveWholeCluster>>, {StopBoth, ColdStart}},
+        {forPairOnly<withPauseBeforeReturn<planPveWholeCluster>>, {StopBoth, ColdStart}},
         {withKnownTarget<withLockHandling<planHaGuestVerb>>, {Relocate}},
         {withLockHandling<planHaGuestVerb>, {DisableService}},
         {planHaGuestVerb, haGuestVerbKinds()},
     };
     if (isCorosyncNodeVerb(kind))
-        return withReturningNodeWarning<planPvePower>;
+        return withPauseBeforeReturn<planPvePower>;
     return isDrbdPlanVerb(kind) ? planDrbd : planOf(kind, plans);
 }
 

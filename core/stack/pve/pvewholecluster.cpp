@@ -15,6 +15,7 @@
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/hawatch.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/returnpause.h"
 
 namespace Core
 {
@@ -190,8 +191,10 @@ void stopPveGuests(WholeClusterDraft &draft)
 
 ActionPlan planPveWholeCluster(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const auto release
-        = [](WholeClusterDraft &draft) { addRestoreServices(draft, draft.nodes.constFirst()); };
+    const auto release = [](WholeClusterDraft &draft) {
+        draft.add(pauseErasingJobsStep());
+        addRestoreServices(draft, draft.nodes.constFirst());
+    };
     return planWholeCluster(
         verb, snapshot,
         {.stopGuests = stopPveGuests,

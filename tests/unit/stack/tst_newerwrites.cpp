@@ -111,16 +111,14 @@ private slots:
                  QString());
     }
 
-    void plansThatBringTheNodeBackWarn()
+    void aReturnThatFailbackWouldOutrunNeedsATypedName()
     {
         ZfsPair pair = pairAfterFailover();
         pair.pve.dead = pve1;
         pair.pve.haRules = "node-affinity: home\n\tresources vm:101\n\tnodes pve1\n";
-        for (const VerbKind kind : {VerbKind::PowerOn, VerbKind::PowerCycle, VerbKind::ColdStart}) {
-            const ActionPlan plan = nodePlanOf(kind, pve1, withListedReplica(pair));
-            QVERIFY(findingTextOf(plan, "data.newerWrites").endsWith(pauseOfJob));
-            QVERIFY(findingTextOf(plan, "data.failback").contains(u"back to pve1 (home)"));
-        }
+        const ActionPlan plan = nodePlanOf(VerbKind::ColdStart, pve1, withListedReplica(pair));
+        QVERIFY(commandsOf(plan).value(0).contains(u"pvesr disable 101-0"));
+        QVERIFY(findingTextOf(plan, "data.failback").contains(u"back to pve1 (home)"));
     }
 
     void aRestorationThatFailbackWouldOutrunNeedsATypedName()
