@@ -20693,6 +20693,7 @@
     </message>
     <message>
         <source>%1 may hold newer writes of %2 from before the failover. Once it has rejoined, the next replication erases them. %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 peut détenir des écritures plus récentes de %2, faites avant la bascule. Après son retour, la prochaine réplication les efface. %3</translation>
     </message>
     <message>
@@ -21565,6 +21566,7 @@
     </message>
     <message>
         <source>%2 exists only on %1, where the guest ran before. Keep that volume, and move the guest back</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%2 n’existe que sur %1, où l’invité s’exécutait auparavant. Conservez ce volume et ramenez-y l’invité</translation>
     </message>
     <message>
@@ -23249,6 +23251,62 @@
     <message>
         <source>Look for disk errors with “dmesg” on %1. Replace a failed disk before you resync this copy</source>
         <translation>Cherchez des erreurs de disque avec «&#xa0;dmesg&#xa0;» sur %1. Remplacez un disque en panne avant de resynchroniser cette copie</translation>
+    </message>
+    <message>
+        <source>%1 has no replication snapshot on %3, so any newer writes on %2 cannot be measured. The next replication or migration to %2 can erase them</source>
+        <translation>%1 n’a aucun snapshot de réplication sur %3 : d’éventuelles écritures plus récentes sur %2 ne peuvent pas être mesurées. La prochaine réplication ou migration vers %2 peut les effacer</translation>
+    </message>
+    <message>
+        <source>%1. %2 may hold newer writes</source>
+        <translation>%1. %2 peut détenir des écritures plus récentes</translation>
+    </message>
+    <message>
+        <source>Restore redundancy saves its newer writes. If you start the node by hand, pause replication first</source>
+        <translation>« Rétablir la redondance » sauvegarde ses écritures récentes. Si vous démarrez le nœud à la main, suspendez d’abord la réplication</translation>
+    </message>
+    <message>
+        <source>Replication is paused. Restore redundancy saves its newer writes</source>
+        <translation>La réplication est suspendue. « Rétablir la redondance » sauvegarde ses écritures récentes</translation>
+    </message>
+    <message>
+        <source>Do not delete the replica or its job. Copy the volume back with “zfs send”, or move the configuration file of the stopped guest to the node that has its disks</source>
+        <translation>Ne supprimez ni le réplica ni sa tâche. Recopiez le volume avec « zfs send », ou déplacez le fichier de configuration de la VM arrêtée vers le nœud qui détient ses disques</translation>
+    </message>
+    <message>
+        <source>Only the replica is left: %1</source>
+        <translation>Il ne reste que le réplica : %1</translation>
+    </message>
+    <message>
+        <source>%2 is missing on %3, so %1 has the only copy</source>
+        <translation>%2 est absent de %3 : %1 détient la seule copie</translation>
+    </message>
+    <message>
+        <source>Only copy</source>
+        <translation>Seule copie</translation>
+    </message>
+    <message>
+        <source>The replica of %1 on %2 may be its only copy</source>
+        <translation>Le réplica de %1 sur %2 est peut-être sa seule copie</translation>
+    </message>
+    <message>
+        <source>Resume the replication of the guests that have stayed on %1</source>
+        <translation>Reprendre la réplication des VM restées sur %1</translation>
+    </message>
+    <message>
+        <source>These jobs are paused, because they could erase newer writes: %1. Restore redundancy saves the writes and resumes the jobs</source>
+        <translation>Ces tâches sont suspendues, car elles pourraient effacer des écritures récentes : %1. « Rétablir la redondance » sauvegarde ces écritures et reprend les tâches</translation>
+    </message>
+    <message>
+        <source>%1 may hold newer writes, so replication is paused first. The guests that have failed over stay without a current replica until Restore redundancy has saved these writes</source>
+        <translation>%1 peut détenir des écritures plus récentes : la réplication est d’abord suspendue. Les VM qui ont basculé restent sans réplica à jour jusqu’à ce que « Rétablir la redondance » ait sauvegardé ces écritures</translation>
+    </message>
+    <message>
+        <source>Pause any replication job that would erase newer writes</source>
+        <translation>Suspendre toute tâche de réplication qui effacerait des écritures récentes</translation>
+    </message>
+    <message>
+        <source>%1 (amount unknown)</source>
+        <translation>%1 (quantité inconnue)</translation>
     </message>
 </context>
 <context>
