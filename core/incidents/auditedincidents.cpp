@@ -240,6 +240,8 @@ bool setDataLossFromRepair(IncidentRecord &splitBrain, const QList<JournalEntry>
     if (!hasDiscarded)
         return false;
     owners.removeDuplicates();
+    if (splitBrain.dataLossIsObserved)
+        return true;
     describeSavedCopyOutcomes(splitBrain, owners, history.decisions);
     if (givenUp) {
         splitBrain.dataLoss = DataLoss::Some;

@@ -215,6 +215,7 @@ bool isWorse(const IncidentRecord &before, const IncidentRecord &after)
                    && !before.problems.contains(id);
            });
     return isEscalation(before.type, after.type) || after.severity > before.severity
-        || hitsAnotherGuest || endangersMoreData || (before.planned && !after.planned);
+        || after.announcedLosses.size() > before.announcedLosses.size() || hitsAnotherGuest
+        || endangersMoreData || (before.planned && !after.planned);
 }
 } // namespace Core

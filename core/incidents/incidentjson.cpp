@@ -228,6 +228,8 @@ QJsonObject incidentToJson(const IncidentRecord &record)
             {u"nextStep"_s, messageOrNull(record.nextStep)},
             {u"causeIsStated"_s, record.causeIsStated},
             {u"dataLossIsAudited"_s, record.dataLossIsAudited},
+            {u"dataLossIsObserved"_s, record.dataLossIsObserved},
+            {u"announcedLosses"_s, QJsonArray::fromStringList(record.announcedLosses)},
             {u"endedByAcceptance"_s, record.endedByAcceptance}};
 }
 
@@ -269,7 +271,9 @@ Expected<IncidentRecord> incidentFromJson(const QJsonObject &object)
         .endedByAcceptance = object["endedByAcceptance"_L1].toBool(),
         .drill = object["drill"_L1].toString(),
         .guestNames = guestNamesFrom(object["guestNames"_L1].toObject()),
-        .plannedUntil = isoTimeFrom(object["plannedUntil"_L1])};
+        .plannedUntil = isoTimeFrom(object["plannedUntil"_L1]),
+        .dataLossIsObserved = object["dataLossIsObserved"_L1].toBool(),
+        .announcedLosses = stringListFromJson(object["announcedLosses"_L1])};
     if (const QJsonValue acknowledgement = object["acknowledgement"_L1]; acknowledgement.isObject())
         record.acknowledgement = incidentNoteFrom(acknowledgement.toObject());
     if (!validId.match(record.id).hasMatch())

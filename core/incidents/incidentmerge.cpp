@@ -92,6 +92,11 @@ QList<IncidentOutage> outagesThatFillGaps(const IncidentRecord &watched,
 
 void completeDataLoss(IncidentRecord &record, const IncidentRecord &other)
 {
+    record.announcedLosses << other.announcedLosses;
+    record.announcedLosses.removeDuplicates();
+    if (std::exchange(record.dataLossIsObserved,
+                      record.dataLossIsObserved || other.dataLossIsObserved))
+        return;
     const bool isBetter = other.dataLossIsAudited == record.dataLossIsAudited
         ? other.dataLoss > record.dataLoss
         : other.dataLossIsAudited;
@@ -99,7 +104,7 @@ void completeDataLoss(IncidentRecord &record, const IncidentRecord &other)
     const bool isStillAtRisk = record.dataLoss == DataLoss::Unknown
         && (!record.dataLossDetail.isEmpty()
             || (record.origin == IncidentOrigin::Observed && record.id == other.id));
-    if (!isBetter
+    if ((!isBetter && !other.dataLossIsObserved)
         || (isStillAtRisk && other.dataLoss == DataLoss::None && !other.dataLossIsAudited))
         return;
     record.dataLoss = other.dataLoss;

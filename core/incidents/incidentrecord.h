@@ -110,6 +110,9 @@ struct IncidentRecord {
     QString drill = {}; // the verb of the drill that caused it, as in the audit log
     QMap<QString, QString> guestNames = {}; // by ID: "100" to "web"; empty in older records
     QDateTime plannedUntil = {}; // when it is announced if it lasts; invalid in older records
+    // The loss was seen to happen on DRBD, so no prediction or audit log replaces it.
+    bool dataLossIsObserved = false;
+    QStringList announcedLosses = {}; // the guests whose loss makes this incident worse
     friend bool operator==(const IncidentRecord &, const IncidentRecord &) = default;
 };
 } // namespace Core

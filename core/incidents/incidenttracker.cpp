@@ -194,6 +194,27 @@ void IncidentTracker::adoptOutages(const QSet<int> &guests, const TrackedMoment 
         loss->adoptOutage(outage, moment);
 }
 
+// A loss is never part of planned work, so it raises an alert even if nothing else has.
+void IncidentTracker::addLoss(const WriteLoss &loss, const TrackedMoment &moment)
+{
+    const auto isConcerned
+        = [&loss](const TrackedIncident &tracked) { return tracked.concernsLoss(loss); };
+    const auto isAlerting = [&isConcerned](const TrackedIncident &tracked) {
+        return isConcerned(tracked) && !tracked.record().planned;
+    };
+    if (!firstOf(m_incidents, isConcerned))
+        open({.type = IncidentType::ReplicationLost, .subject = loss.volume.text()}, moment.now,
+             moment);
+    const TrackedIncident *announcing = firstOf(m_incidents, isAlerting);
+    if (!announcing)
+        announcing = firstOf(m_incidents, isConcerned);
+    for (TrackedIncident &incident : m_incidents) {
+        using enum TrackedIncident::LossRole;
+        if (isConcerned(incident))
+            incident.addLoss(loss, &incident == announcing ? Announces : States, moment);
+    }
+}
+
 void IncidentTracker::evaluate()
 {
     if (m_isEvaluating)
@@ -219,6 +240,8 @@ void IncidentTracker::evaluate()
     followClusterStop(conditions, now);
     m_stranded.update(m_incidents, moment);
     const Presence presence = applyConditions(conditions, moment);
+    for (const WriteLoss &loss : m_unreplicated.observe(moment.view, now))
+        addLoss(loss, moment);
     const quint64 firstNewEvent = std::exchange(m_nextEvent, m_sources.log.next());
     for (TrackedIncident &incident : m_incidents) {
         incident.followOutages(m_outages.all(), moment);

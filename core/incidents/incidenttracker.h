@@ -86,6 +86,7 @@ private:
     void addEvents(TrackedIncident &incident, quint64 firstNumber,
                    const TrackedMoment &moment) const;
     void adoptOutages(const QSet<int> &guests, const TrackedMoment &moment);
+    void addLoss(const WriteLoss &loss, const TrackedMoment &moment);
     void publish(const QDateTime &now);
 
     IncidentStore &m_store;
@@ -100,6 +101,7 @@ private:
     GuestOutages m_outages{GuestOutages::Scope::AllGuests};
     HaStartQueue m_startQueue;
     ClusterStop m_stop;
+    UnreplicatedWrites m_unreplicated;
     StrandedResources m_stranded{m_store};
     QHash<QString, QString> m_incidentByProblem;
 

@@ -254,7 +254,7 @@ void TrackedIncident::endAsAccepted(const TrackedMoment &moment)
 
 void TrackedIncident::noteDataAtRisk(const IncidentCondition &condition)
 {
-    if (condition.dataAtRisk.isEmpty())
+    if (condition.dataAtRisk.isEmpty() || m_record.dataLossIsObserved)
         return;
     m_dataAtRisk = condition.dataAtRisk;
     if (m_record.dataLoss == DataLoss::None)
@@ -340,6 +340,8 @@ void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment
 
 void TrackedIncident::determineDataLoss(const TrackedMoment &moment)
 {
+    if (m_record.dataLossIsObserved)
+        return;
     if (!m_dataAtRisk.isEmpty())
         m_record.dataLossDetail = m_dataAtRisk;
     if (m_record.type == IncidentType::SplitBrain) {

@@ -6,6 +6,7 @@
 #include "core/incidents/plannedterm.h"
 #include "core/incidents/repairoutages.h"
 #include "core/incidents/replicarestarts.h"
+#include "core/incidents/unreplicatedwrites.h"
 #include "core/model/health/eventlog.h"
 #include "core/model/health/guestoutages.h"
 #include "core/store/journalentry.h"
@@ -74,6 +75,10 @@ public:
     // Infers the outages of an incident that began before the session, whose guests were never seen
     // running.
     void inferOutages(const ClusterView &view);
+    // Every incident that a loss concerns states it, but only one sends an alert at once.
+    enum class LossRole : quint8 { States, Announces };
+    bool concernsLoss(const WriteLoss &loss) const;
+    void addLoss(const WriteLoss &loss, LossRole role, const TrackedMoment &moment);
 
 private:
     enum class State : quint8 { Observed, Interrupted, WaitingForGuests };
@@ -117,6 +122,8 @@ private:
     bool m_restartsWithCurrentData = true; // predicted for every guest that went down
     // Kept in memory because it changes too often to be stored each time.
     Message m_dataAtRisk;
+    QList<WriteLoss> m_losses;
+    Message m_storedLossText; // from before this process continued the record
     ReplicaRestarts m_replicas;
     RepairOutages m_repair;
     QSet<QString> m_down; // guests with an ongoing outage

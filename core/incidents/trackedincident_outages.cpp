@@ -82,8 +82,9 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
         added.predicted = range->most;
         added.predictedLeast = range->least;
     }
-    if (fate && fate->fate == Fate::RestartsOnOldData) {
-        m_record.dataLoss = DataLoss::Some;
+    if (fate && fate->fate == Fate::RestartsOnOldData && !m_record.dataLossIsObserved) {
+        // On DRBD, the guest may yet restart on its own node. addLoss() has the outcome.
+        m_record.dataLoss = moment.view.replication.isEmpty() ? DataLoss::Some : DataLoss::Unknown;
         m_record.dataLossDetail
             = Message::tr("%1: %2", {guestTitle(m_record, added.guest), MessageList{fate->why}});
     }

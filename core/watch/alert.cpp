@@ -76,6 +76,12 @@ Message outageLine(const IncidentOutage &outage, const IncidentRecord &record)
 Message alertTitle(AlertEvent event, const QString &cluster, const IncidentRecord &record)
 {
     const QList<Argument> arguments{cluster, MessageList{record.title}};
+    if (event == AlertEvent::Ended && record.dataLoss == DataLoss::Some)
+        return record.endedByAcceptance
+            ? Message::tr("[%1] Accepted with data loss: %2", arguments)
+            : Message::tr("[%1] Resolved with data loss: %2", arguments);
+    if (record.dataLossIsObserved)
+        return Message::tr("[%1] Data loss: %2", arguments);
     if (event == AlertEvent::Ended && record.endedByAcceptance)
         return Message::tr("[%1] Accepted: %2", arguments);
     if (event == AlertEvent::Ended)

@@ -55,6 +55,29 @@ private slots:
         m_now = nightAt(100);
     }
 
+    void aLossIsInTheTitleOfItsAlerts()
+    {
+        IncidentRecord record{.id = u"a"_s,
+                              .severity = VerdictState::Bad,
+                              .from = m_now,
+                              .title = message("Node n1 lost")};
+        updateIncidents({record});
+        record.dataLoss = DataLoss::Some;
+        record.dataLossIsObserved = true;
+        record.announcedLosses << u"100"_s;
+        updateIncidents({record});
+        restart();
+        updateIncidents({record});
+        record.until = m_now;
+        updateIncidents({record});
+        QStringList titles;
+        for (const Alert &alert : m_outbox->queue(u"mail"_s))
+            titles << alert.title;
+        QCOMPARE(titles.join(u'|'),
+                 u"[duo] Critical: Node n1 lost|[duo] Data loss: Node n1 lost|"
+                 "[duo] Resolved with data loss: Node n1 lost"_s);
+    }
+
     void aLoggedFailureIsNotResolvedWhileItsProblemLasts()
     {
         IncidentRecord record{.id = u"first"_s,
