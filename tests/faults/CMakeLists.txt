@@ -3,8 +3,9 @@
 if(WIN32) # the training cluster is POSIX only
     return()
 endif()
-binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 2400 LONG tst_lives tst_safeguards tst_verbfaults
+binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 2400 LONG tst_lives tst_pairs tst_safeguards tst_verbfaults
     SOURCES articlecluster.cpp articleprobes.cpp articleroutines.cpp articlescripts.cpp articleverbs.cpp
         faultycluster.cpp faultyconsole.cpp labboard.cpp labprobes.cpp life.cpp lifejudge.cpp
         officecluster.cpp officeprobes.cpp officeroutines.cpp officescripts.cpp officeverbs.cpp officezfs.cpp
-        virtualwatcher.cpp ../histories/writebook.cpp)
+        articlepairs.cpp articlepairsteps.cpp articlewrites.cpp copyprobes.cpp pairjudge.cpp pairoperator.cpp pairrun.cpp
+        virtualwatcher.cpp ../histories/virtualfiles.cpp ../histories/writebook.cpp)

@@ -74,7 +74,12 @@ QStringList repairsOfNode(const Lab::World &world, const Lab::Node &node)
 }
 } // namespace
 
-ArticleCluster::ArticleCluster(quint64 seed) : FaultyCluster(Lab::healthyWorld("127.99.1"), seed)
+ArticleCluster::ArticleCluster(const Lab::World &world, quint64 seed) : FaultyCluster(world, seed)
+{
+    play(u"set resync-rate 1048576"_s);
+}
+
+ArticleCluster::ArticleCluster(quint64 seed) : ArticleCluster(Lab::healthyWorld("127.99.1"), seed)
 {
     for (const int node : {1, 2})
         probes().add(steadyFacts(world(), node));
@@ -84,7 +89,7 @@ ArticleCluster::ArticleCluster(quint64 seed) : FaultyCluster(Lab::healthyWorld("
                 return m_writes.record(write.volume, write.writer, copy.before, copy.after);
         }
     };
-    play(u"set resync-rate 1048576; volume-create node1 drbd1vg/scratch 1"_s);
+    play(u"volume-create node1 drbd1vg/scratch 1"_s);
     snapshot();
 }
 

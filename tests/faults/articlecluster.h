@@ -8,7 +8,7 @@
 namespace Faults
 {
 // Proxmox VE 3 with DRBD.
-class ArticleCluster final : public FaultyCluster
+class ArticleCluster : public FaultyCluster
 {
 public:
     explicit ArticleCluster(quint64 seed);
@@ -27,12 +27,15 @@ public:
     QStringList repairs() const override;
     void forgetFaults() override;
 
-private:
-    std::optional<std::string> apply(const std::vector<std::string> &event) override;
+protected:
+    ArticleCluster(const Lab::World &world, quint64 seed);
     Lab::Answer start(int node, const Core::Command &command) override;
     ProbeOutputs probeOutputs(int node) override;
-    std::pair<QByteArray, QByteArray> configurationChange() override;
     void observe() override;
+
+private:
+    std::optional<std::string> apply(const std::vector<std::string> &event) override;
+    std::pair<QByteArray, QByteArray> configurationChange() override;
 
     Histories::WriteBook m_writes;
     std::set<int> m_ranTwice;

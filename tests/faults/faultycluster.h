@@ -56,7 +56,11 @@ public:
     LabBoard &board() { return m_board; }
     const Lab::World &world() const { return m_simulation.world(); }
     Lab::Simulation &simulation() { return m_simulation; }
-    Core::SnapshotPtr snapshot() { return m_probes.poll(); }
+    // The console shares the watcher's probes, until it is opened again without their history.
+    Core::SnapshotPtr snapshot() { return m_console ? m_console->poll() : watchedSnapshot(); }
+    Core::SnapshotPtr watchedSnapshot() { return m_probes.poll(); }
+    Core::SnapshotPtr firstSnapshotOfNewConsole() const { return m_probes.reopened().poll(); }
+    void reopenConsole() { m_console.emplace(m_probes.reopened()); }
 
     virtual std::string stateDigest()
         = 0; // a poll is expensive, and needless while this is the same
@@ -103,6 +107,7 @@ private:
     Testing::VirtualClock m_clock{[this] { return now(); }};
     LabBoard m_board{m_simulation};
     LabProbes m_probes;
+    std::optional<LabProbes> m_console;
     Lab::Time m_nextTick{0};
 };
 

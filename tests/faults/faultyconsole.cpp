@@ -130,6 +130,7 @@ void FaultyConsole::injectFault()
 {
     if (!std::exchange(m_faultIsDue, false))
         return;
+    beforeFault();
     m_nextReplyIsLost = m_fault.kind == FaultKind::LostReply;
     m_nextCommandFails = m_fault.kind == FaultKind::FailingCommand;
     if (m_fault.kind == FaultKind::KilledConsole)

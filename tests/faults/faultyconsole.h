@@ -50,6 +50,8 @@ public:
     void reportFinding(const Core::Finding &finding) override { note(finding); }
     void reportProgress(const Core::StepProgress &) override { }
 
+    std::function<void()> beforeFault = [] {};
+
 private:
     std::unique_ptr<Core::Shell> openShell(const Core::ShellRequest &request) override;
     Core::Expected<void> stepBegan(int index, const Core::StepInfo &step) override;

@@ -22,6 +22,13 @@ QList<Patch> contactAndPower(const Lab::World &world, int node, const Contact &c
              {ContactFact{contact}, world.node(node).bmc.powered ? power : silence}},
             {nodeName(node), nodeName(peer), {Lab::bmcPath(world, peer, node) ? power : silence}}};
 }
+
+ContactState contactStateOf(const Lab::World &world, int node)
+{
+    if (world.node(node).running() && world.node(node).installed.wiped)
+        return ContactState::Refused;
+    return isReachable(world, node) ? ContactState::Connected : ContactState::Lost;
+}
 } // namespace
 
 NodeName nodeName(int node)
@@ -36,7 +43,8 @@ int nodeNumber(const NodeName &node)
 
 bool isReachable(const Lab::World &world, int node)
 {
-    return world.node(node).running() && Lab::sshPath(world, world.nameOf(node));
+    return world.node(node).running() && Lab::sshPath(world, world.nameOf(node))
+        && !world.node(node).installed.wiped;
 }
 
 LabProbes::LabProbes(Lab::Simulation &simulation, LabBoard &board, const Clock &clock,
@@ -49,19 +57,34 @@ LabProbes::LabProbes(Lab::Simulation &simulation, LabBoard &board, const Clock &
 
 void LabProbes::add(const Patch &facts)
 {
+    m_steadyFacts << facts;
     m_snapshot = withDetectedStack(applied(m_snapshot, facts));
+}
+
+LabProbes LabProbes::reopened() const
+{
+    LabProbes probes(m_simulation, m_board, m_clock, m_outputsOf);
+    probes.m_snapshot.kind = m_snapshot.kind;
+    probes.m_steadyFacts = m_steadyFacts;
+    return probes;
 }
 
 QList<Patch> LabProbes::pollNode(int node)
 {
-    const auto state
-        = isReachable(m_simulation.world(), node) ? ContactState::Connected : ContactState::Lost;
+    const ContactState state = contactStateOf(m_simulation.world(), node);
     Contact contact = m_snapshot.machines[nodeName(node)].contact;
-    if (contact.state != state)
+    const bool hasChanged = contact.state != state;
+    if (hasChanged)
         contact = {state, m_clock.now()};
+    if (state == ContactState::Refused)
+        contact.error = Error{ErrorKind::HostKeyChanged, message("the host key has changed"), {}};
     QList<Patch> patches = contactAndPower(m_simulation.world(), node, contact);
     if (!isReachable(m_simulation.world(), node))
         return patches;
+    for (const Patch &facts : std::as_const(m_steadyFacts)) {
+        if (hasChanged && facts.machine == nodeName(node))
+            patches << facts;
+    }
     ProbeOutputs outputs = m_outputsOf(node);
     outputs["jobs"].out = m_board.probeOutput(node);
     for (const auto &[id, answer] : outputs) {

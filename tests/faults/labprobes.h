@@ -23,6 +23,7 @@ public:
               std::function<ProbeOutputs(int node)> outputsOf);
     void add(const Core::Patch &facts); // that never change
     Core::SnapshotPtr poll();
+    LabProbes reopened() const; // like a console with an empty data folder
 
 private:
     QList<Core::Patch> pollNode(int node);
@@ -32,6 +33,7 @@ private:
     const Core::Clock &m_clock;
     std::function<ProbeOutputs(int node)> m_outputsOf;
     Core::ClusterSnapshot m_snapshot;
+    QList<Core::Patch> m_steadyFacts;
     std::map<std::pair<int, std::string>, std::string> m_lastOutputs; // by node and probe
 };
 } // namespace Faults

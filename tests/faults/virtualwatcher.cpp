@@ -10,7 +10,7 @@ using namespace Core;
 using namespace std::chrono_literals;
 
 VirtualWatcher::VirtualWatcher(FaultyCluster &cluster)
-    : m_cluster(cluster), m_snapshot(cluster.snapshot()),
+    : m_cluster(cluster), m_snapshot(cluster.watchedSnapshot()),
       m_monitor(
           m_snapshot, [&cluster] { return cluster.clock().now(); },
           [](const EvidenceRef &) { return std::optional(0ms); })
@@ -31,7 +31,7 @@ QList<Watch::Alert> VirtualWatcher::tick()
     QList<Event> events;
     if (std::exchange(m_polledState, state) != state || m_cluster.now() - m_polledAt >= 30s) {
         m_polledAt = m_cluster.now();
-        const SnapshotPtr before = std::exchange(m_snapshot, m_cluster.snapshot());
+        const SnapshotPtr before = std::exchange(m_snapshot, m_cluster.watchedSnapshot());
         events = diff(*before, *m_snapshot);
     }
     m_monitor.update(m_snapshot, events);

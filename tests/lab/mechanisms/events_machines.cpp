@@ -70,10 +70,41 @@ Refusal delayLink(const Arguments &a)
     return std::nullopt;
 }
 
+// The node dies, and boots a new system with blank data disks. A broken disk stays broken.
+void wipeNode(const Arguments &a, Node &node)
+{
+    a.simulation.machines().reset(node.id);
+    node.installed.wiped = true;
+    node.installed.clustered = false;
+    node.logs.clear();
+    node.tasks.clear();
+    for (Resource &resource : a.simulation.changeWorld().resources) {
+        if (resource.side(node.id).backing != Backing::Broken)
+            a.simulation.replication().replaceDisk(resource, node.id);
+    }
+}
+
+// An administrator trusts the host key of a wiped node, and copies DRBD's files to it.
+void copyDrbdFiles(const Arguments &, Node &node)
+{
+    node.installed.wiped = false;
+    node.drbdLoaded = true;
+}
+
+// Runs `pvecm add` on the node.
+void addToCluster(const Arguments &a, Node &node)
+{
+    node.installed.clustered = true;
+    a.simulation.machines().startCluster(node.id);
+}
+
 } // namespace
 
 void addMachines(Table &table)
 {
+    table["wipe"] = onBmcEvent("wipe NODE", wipeNode);
+    table["copy-files"] = onNode("copy-files NODE", copyDrbdFiles);
+    table["add-node"] = onNode("add-node NODE", addToCluster);
     table["kill"] = onMachine(
         "kill MACHINE", [](const Arguments &a, int n) { a.simulation.machines().reset(n); },
         [](Simulation &s) { s.machines().resetQuorum(); });

@@ -172,6 +172,8 @@ void Machines::completeBoot(int id)
     logBoot(m_world, id, m_queue.now());
     if (m_system)
         return m_system->boot(id);
+    if (node.installed.wiped)
+        return;
     if (!m_world.resources.empty())
         m_daemons.replication.bringUp(id);
     node.waitsForPeer = true;

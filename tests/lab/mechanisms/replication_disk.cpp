@@ -155,6 +155,7 @@ void Replication::replaceDisk(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);
     side.backing = Backing::Blank;
+    side.generations = {};
     side.metaDisk = Disk::Inconsistent;
 }
 

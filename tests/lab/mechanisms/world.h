@@ -168,6 +168,7 @@ struct IscsiSession {
 struct Installation {
     std::set<std::string> missingPrograms;
     bool clustered = true; // it has a cluster.conf
+    bool wiped = false; // a new system with a new host key, and without the cluster's files
     bool ipmiDriver = false; // the driver was loaded since the last boot
     bool iscsiAtBoot = true;
     std::string savedDrbdAddress; // in /etc/network/interfaces; read on a bare cluster only

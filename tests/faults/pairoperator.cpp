@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/faults/pairoperator.h"
+
+#include "core/model/facts/firstof.h"
+#include "core/model/health/healthassessment.h"
+#include "core/stack/jobplans.h"
+
+#include <QRegularExpression>
+
+namespace Faults
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// The buttons of the window.
+const QMap<Remedy, VerbKind> verbsOfRemedies{{Remedy::AckFence, VerbKind::AckFence},
+                                             {Remedy::LowerVotes, VerbKind::LowerVotes},
+                                             {Remedy::PowerOn, VerbKind::PowerOn},
+                                             {Remedy::PowerOff, VerbKind::PowerOff},
+                                             {Remedy::ResetService, VerbKind::RecoverService},
+                                             {Remedy::EndMaintenance, VerbKind::EndMaintenance},
+                                             {Remedy::StartGuest, VerbKind::StartGuest},
+                                             {Remedy::Unfreeze, VerbKind::ThawService},
+                                             {Remedy::AttachDisk, VerbKind::Attach},
+                                             {Remedy::RestoreVotes, VerbKind::RestoreVotes},
+                                             {Remedy::JoinCluster, VerbKind::JoinCluster},
+                                             {Remedy::StartCluster, VerbKind::ColdStart},
+                                             {Remedy::RestoreNode, VerbKind::RestoreNode}};
+
+// The guests whose loss the plan names, and has the user confirm by typing.
+QList<int> guestsLostBy(const ActionPlan &plan)
+{
+    static const QRegularExpression guest(u"(?<![\\d.:-])\\b1\\d\\d\\b(?![.,]\\d|\\s\\w*B)"_s);
+    QList<int> guests;
+    for (const Finding &finding : plan.findings) {
+        if (finding.id != u"copy.loss" && finding.id != u"drop.loss")
+            continue;
+        for (const QRegularExpressionMatch &match : guest.globalMatch(logText(finding.text)))
+            guests << match.captured().toInt();
+    }
+    return plan.confirmation.kind == ConfirmationKind::TypeName ? guests : QList<int>();
+}
+
+Problems inOrderOfAttention(Problems problems)
+{
+    problems.removeIf([](const Problem &problem) { return problem.isAdvice(); });
+    if (const std::optional<Problem> urgent = urgentProblem(problems))
+        problems.move(problems.indexOf(*urgent), 0);
+    return problems;
+}
+} // namespace
+
+ClusterView viewOfFirstSnapshot(const SnapshotPtr &snapshot, const QDateTime &now)
+{
+    const HealthAssessment assessment(*snapshot);
+    const AgeOf age = [](const EvidenceRef &) { return std::optional(0ms); };
+    return {snapshot, assessment.health(*snapshot, {.age = age, .now = now}), assessment.guests(),
+            assessment.replication(), assessment.apart()};
+}
+
+ClusterView PairOperator::openConsole()
+{
+    FaultyCluster &cluster = m_site.cluster();
+    if (std::exchange(m_hasActed, false))
+        cluster.reopenConsole();
+    return viewOfFirstSnapshot(cluster.snapshot(), cluster.clock().now());
+}
+
+void PairOperator::type(const QString &events)
+{
+    m_failed.clear();
+    m_hasActed = true;
+    const QString refusal = m_site.cluster().play(events);
+    m_judge.tell(refusal.isEmpty() ? events : events + u" (%1)"_s.arg(refusal));
+}
+
+bool PairOperator::run(const ActionPlan &plan, Losses losses, const Fault &fault)
+{
+    FaultyCluster &cluster = m_site.cluster();
+    const QString title = logText(plan.title);
+    const QList<int> lost = guestsLostBy(plan);
+    for (const Finding &finding : plan.findings) {
+        if (finding.severity == Severity::Blocker)
+            m_obstacles << title + u": "_s + logText(finding.text);
+    }
+    if (plan.blocked() || (!lost.isEmpty() && losses == Losses::Declined))
+        return false;
+    m_judge.operatorActs();
+    m_judge.tell(u"runs “%1”"_s.arg(title));
+    m_judge.confirmLoss(lost);
+    m_hasActed = true;
+    const auto hasTakenEffect = cluster.effectTest();
+    FaultyConsole console(cluster, fault);
+    console.beforeFault = [this] { m_judge.faultStrikes(); };
+    const ActionResult result = console.runJob(plan);
+    const bool isDone = result.outcome.kind == OutcomeKind::Done;
+    m_judge.tell((isDone ? u"  done "_s : u"  not done: "_s) + result.text());
+    if (!isDone)
+        m_failed << title;
+    else if (plan.verb)
+        m_failed.clear();
+    if (isDone && plan.verb && !hasTakenEffect(*plan.verb))
+        m_judge.complain(u"done"_s, u"“%1” is Done, but has not taken effect"_s.arg(title));
+    return true;
+}
+
+// A refusal can tell him what to do first. He repeats a failed plan only after a change.
+bool PairOperator::tryPlan(const ActionPlan &plan, const Problem &problem, Losses losses)
+{
+    for (const Finding &finding : plan.findings) {
+        const QString text = logText(finding.text);
+        if ((finding.severity == Severity::Blocker || finding.id == u"restore.power")
+            && follow(text, {.node = problem.node, .resource = problem.resource}, losses))
+            return true;
+    }
+    return !m_failed.contains(logText(plan.title)) && run(plan, losses);
+}
+
+bool PairOperator::follow(const QString &sentence, const Problem &problem, Losses losses)
+{
+    for (const ManualStep &step : m_site.stepsAskedBy(sentence, problem)) {
+        if (!step.plan) {
+            m_judge.operatorActs();
+            m_judge.tell(u"reads “%1”"_s.arg(sentence));
+            type(step.events);
+            return true;
+        }
+        const bool answersRefusal = problem.title.isEmpty();
+        if (answersRefusal ? run(*step.plan, losses) : tryPlan(*step.plan, problem, losses))
+            return true;
+    }
+    return false;
+}
+
+QList<ActionPlan> PairOperator::plansOfRemedy(const Problem &problem)
+{
+    FaultyCluster &cluster = m_site.cluster();
+    if (problem.remedy == Remedy::ResumeJob || problem.remedy == Remedy::AbandonJob) {
+        const SnapshotPtr now = cluster.snapshot();
+        return {cluster.completed(planJobResumption(problem.subject, *now)),
+                cluster.completed(planJobAbandonment(problem.subject, *now))};
+    }
+    if (problem.remedy == Remedy::None || problem.remedy == Remedy::RepairSplitBrain)
+        return {};
+    if (!verbsOfRemedies.contains(problem.remedy))
+        qFatal("The operator does not know the remedy %s", qPrintable(word(problem.remedy)));
+    Verb verb{.kind = verbsOfRemedies.value(problem.remedy),
+              .vmid = problem.guest,
+              .resource = problem.resource};
+    if (problem.guest == 0)
+        verb.node = problem.node.isEmpty() ? nodeName(1) : problem.node;
+    return {cluster.plan(verb)};
+}
+
+bool PairOperator::takeNextStep(Losses losses)
+{
+    if (const QString events = m_site.nextStepOfManual(); !events.isEmpty()) {
+        type(events);
+        return true;
+    }
+    m_obstacles.clear();
+    for (const Problem &problem : inOrderOfAttention(openConsole().health.problems)) {
+        const QString sentence = logText(problem.nextStep);
+        m_obstacles << u"%1 [%2]: %3"_s.arg(problem.id(), word(problem.remedy), sentence);
+        if (follow(sentence, problem, losses))
+            return true;
+        for (const ActionPlan &plan : plansOfRemedy(problem)) {
+            if (tryPlan(plan, problem, losses))
+                return true;
+        }
+    }
+    return false;
+}
+} // namespace Faults

@@ -1,0 +1,180 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/faults/articlepairs.h"
+#include "tests/faults/pairrun.h"
+#include "tests/testmain.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Faults;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+const QStringList endings{u"operator"_s, u"unattended"_s};
+const QStringList interruptions{u"survivor"_s, u"move"_s, u"console"_s};
+
+QStringList faultNames()
+{
+    QStringList names;
+    for (const PairFault &fault : ArticlePairs().pairFaults())
+        names << fault.name();
+    return names;
+}
+
+// "FIRST-SECOND-ENDING"
+QStringList allPairs()
+{
+    const QStringList names = faultNames();
+    QStringList cases;
+    for (const QString &first : names) {
+        for (const QString &second : names) {
+            for (const QString &ending : endings)
+                cases << QStringList{first, second, ending}.join(u'-');
+        }
+    }
+    return cases;
+}
+
+// "restore-NODE-STEP-INTERRUPTION"
+QStringList allRestorations()
+{
+    QStringList cases;
+    for (const int node : {1, 2}) {
+        ArticlePairs site;
+        PairRun run(site);
+        run.cause(u"power%1"_s.arg(node));
+        const size_t steps = run.prepareRestoration(node).steps.size();
+        for (size_t step = 0; step < steps; ++step) {
+            for (const QString &interruption : interruptions)
+                cases << u"restore-%1-%2-%3"_s.arg(node).arg(step).arg(interruption);
+        }
+    }
+    return cases;
+}
+
+// BINOME_PAIRS is "all", or a regular expression for the names of the cases.
+void addChosenCases(const QStringList &cases, const QString &byDefault)
+{
+    const QString choice = qEnvironmentVariable("BINOME_PAIRS", byDefault);
+    QTest::addColumn<QStringList>("parts");
+    for (const QString &name : cases.filter(QRegularExpression(choice == u"all" ? u"."_s : choice)))
+        QTest::newRow(qPrintable(name)) << name.split(u'-');
+}
+
+Fault interruptionOf(const QString &name, int step, int node)
+{
+    const int survivor = Lab::World::peerOf(node);
+    Fault fault{.step = step, .midway = true};
+    if (name == u"console")
+        fault.kind = FaultKind::KilledConsole;
+    else if (name == u"survivor")
+        fault.events = u"power-cut "_s + nodeName(survivor).text();
+    else
+        fault.events = u"service-migrate %1 node%2"_s.arg(survivor == 1 ? 100 : 102).arg(node);
+    return fault;
+}
+
+// The first letters of the failed checks; otherwise "!" if a loss was confirmed or announced.
+QString scoreOf(const PairJudge &judge)
+{
+    static const QMap<QString, QChar> letters{{u"loss"_s, u'L'},      {u"silence"_s, u'A'},
+                                              {u"statement"_s, u'S'}, {u"done"_s, u'D'},
+                                              {u"twice"_s, u'T'},     {u"stuck"_s, u'G'}};
+    QString score;
+    for (const QString &complaint : judge.complaints()) {
+        if (const QChar letter = letters.value(complaint.section(u':', 0, 0));
+            !score.contains(letter))
+            score += letter;
+    }
+    if (!score.isEmpty())
+        return score;
+    return judge.hasLostWrites() ? u"!"_s : u"."_s;
+}
+} // namespace
+
+class TstPairs : public QObject
+{
+    Q_OBJECT
+private slots:
+    void noWriteIsLostInSilence_data()
+    {
+        addChosenCases(allPairs() + allRestorations(), u"^power1-quorum-"_s);
+    }
+
+    void noWriteIsLostInSilence()
+    {
+        QFETCH(const QStringList, parts);
+        ArticlePairs site;
+        PairRun run(site);
+        if (parts.first() == u"restore") {
+            const int node = parts.at(1).toInt();
+            run.cause(u"power%1"_s.arg(node));
+            run.runWithFault(run.prepareRestoration(node),
+                             interruptionOf(parts.last(), parts.at(2).toInt(), node));
+        } else {
+            QCOMPARE(run.cause(parts.at(0)), QString());
+            if (const QString reason = run.cause(parts.at(1)); !reason.isEmpty()) {
+                m_impossible[reason] << parts.first(2).join(u'-');
+                return;
+            }
+        }
+        if (parts.last() == u"unattended")
+            run.endUnattended();
+        else
+            run.endByOperator();
+        const PairJudge &judge = run.judge();
+        m_scores.insert(parts.join(u'-'), scoreOf(judge));
+        m_passed += judge.complaints().isEmpty() ? 1 : 0;
+        if (!judge.complaints().isEmpty() || qEnvironmentVariableIsSet("BINOME_PAIR_STORIES"))
+            qInfo().noquote() << judge.story().join(u'\n');
+        QVERIFY2(judge.complaints().isEmpty(), qPrintable(judge.complaints().value(0)));
+    }
+
+    void cleanupTestCase()
+    {
+        QStringList lines{u"%1 of %2 cases pass"_s.arg(m_passed).arg(m_scores.size())};
+        if (qEnvironmentVariable("BINOME_PAIRS") == u"all")
+            lines << table();
+        for (auto [reason, pairs] : m_impossible.asKeyValueRange()) {
+            pairs.removeDuplicates();
+            lines << u"Cannot occur, because %1: %2"_s.arg(reason, pairs.join(u' '));
+        }
+        qInfo().noquote() << lines.join(u'\n');
+    }
+
+private:
+    QStringList table() const
+    {
+        constexpr int width = -9;
+        const QStringList names = faultNames();
+        QStringList lines{
+            u"The first fault is on the left. Each cell is operator/unattended."_s,
+            u". no loss, ! a confirmed or announced loss, - cannot occur. Failures:"_s,
+            u"L unconfirmed loss, A no alert, S false statement, D false Done, T twice, G not green"_s,
+            u"%1"_s.arg(QString(), width)};
+        for (const QString &second : names)
+            lines.last() += u"%1"_s.arg(second, width);
+        for (const QString &first : names) {
+            lines << u"%1"_s.arg(first, width);
+            for (const QString &second : names) {
+                QStringList scores;
+                for (const QString &ending : endings)
+                    scores << m_scores.value(QStringList{first, second, ending}.join(u'-'), u"-"_s);
+                lines.last() += u"%1 "_s.arg(scores.join(u'/'), width + 1);
+            }
+        }
+        lines << u"Interrupted restorations:"_s;
+        for (const QString &name : m_scores.keys().filter(u"restore-"_s))
+            lines.last() += u" %1 %2"_s.arg(name.section(u'-', 1), m_scores.value(name));
+        return lines;
+    }
+
+    QMap<QString, QString> m_scores; // by case
+    QMap<QString, QStringList> m_impossible; // pairs, by reason
+    int m_passed = 0;
+};
+
+BINOME_TEST(TstPairs)
+#include "tst_pairs.moc"
