@@ -23254,7 +23254,7 @@
     </message>
     <message>
         <source>%1 has no replication snapshot on %3, so any newer writes on %2 cannot be measured. The next replication or migration to %2 can erase them</source>
-        <translation>%1 n’a aucun snapshot de réplication sur %3 : d’éventuelles écritures plus récentes sur %2 ne peuvent pas être mesurées. La prochaine réplication ou migration vers %2 peut les effacer</translation>
+        <translation>%1 n’a aucun snapshot de réplication sur %3&#xa0;: d’éventuelles écritures plus récentes sur %2 ne peuvent pas être mesurées. La prochaine réplication ou migration vers %2 peut les effacer</translation>
     </message>
     <message>
         <source>%1. %2 may hold newer writes</source>
@@ -23262,23 +23262,23 @@
     </message>
     <message>
         <source>Restore redundancy saves its newer writes. If you start the node by hand, pause replication first</source>
-        <translation>« Rétablir la redondance » sauvegarde ses écritures récentes. Si vous démarrez le nœud à la main, suspendez d’abord la réplication</translation>
+        <translation>«&#xa0;Rétablir la redondance&#xa0;» sauvegarde ses écritures récentes. Si vous démarrez le nœud à la main, suspendez d’abord la réplication</translation>
     </message>
     <message>
         <source>Replication is paused. Restore redundancy saves its newer writes</source>
-        <translation>La réplication est suspendue. « Rétablir la redondance » sauvegarde ses écritures récentes</translation>
+        <translation>La réplication est suspendue. «&#xa0;Rétablir la redondance&#xa0;» sauvegarde ses écritures récentes</translation>
     </message>
     <message>
         <source>Do not delete the replica or its job. Copy the volume back with “zfs send”, or move the configuration file of the stopped guest to the node that has its disks</source>
-        <translation>Ne supprimez ni le réplica ni sa tâche. Recopiez le volume avec « zfs send », ou déplacez le fichier de configuration de la VM arrêtée vers le nœud qui détient ses disques</translation>
+        <translation>Ne supprimez ni le réplica ni sa tâche. Recopiez le volume avec «&#xa0;zfs send&#xa0;», ou déplacez le fichier de configuration de la VM arrêtée vers le nœud qui détient ses disques</translation>
     </message>
     <message>
         <source>Only the replica is left: %1</source>
-        <translation>Il ne reste que le réplica : %1</translation>
+        <translation>Il ne reste que le réplica&#xa0;: %1</translation>
     </message>
     <message>
         <source>%2 is missing on %3, so %1 has the only copy</source>
-        <translation>%2 est absent de %3 : %1 détient la seule copie</translation>
+        <translation>%2 est absent de %3&#xa0;: %1 détient la seule copie</translation>
     </message>
     <message>
         <source>Only copy</source>
@@ -23294,11 +23294,11 @@
     </message>
     <message>
         <source>These jobs are paused, because they could erase newer writes: %1. Restore redundancy saves the writes and resumes the jobs</source>
-        <translation>Ces tâches sont suspendues, car elles pourraient effacer des écritures récentes : %1. « Rétablir la redondance » sauvegarde ces écritures et reprend les tâches</translation>
+        <translation>Ces tâches sont suspendues, car elles pourraient effacer des écritures récentes&#xa0;: %1. «&#xa0;Rétablir la redondance&#xa0;» sauvegarde ces écritures et reprend les tâches</translation>
     </message>
     <message>
         <source>%1 may hold newer writes, so replication is paused first. The guests that have failed over stay without a current replica until Restore redundancy has saved these writes</source>
-        <translation>%1 peut détenir des écritures plus récentes : la réplication est d’abord suspendue. Les VM qui ont basculé restent sans réplica à jour jusqu’à ce que « Rétablir la redondance » ait sauvegardé ces écritures</translation>
+        <translation>%1 peut détenir des écritures plus récentes&#xa0;: la réplication est d’abord suspendue. Les VM qui ont basculé restent sans réplica à jour jusqu’à ce que «&#xa0;Rétablir la redondance&#xa0;» ait sauvegardé ces écritures</translation>
     </message>
     <message>
         <source>Pause any replication job that would erase newer writes</source>
@@ -23307,6 +23307,38 @@
     <message>
         <source>%1 (amount unknown)</source>
         <translation>%1 (quantité inconnue)</translation>
+    </message>
+    <message>
+        <source>the writes made on %1 since %2</source>
+        <translation>les écritures faites sur %1 depuis le %2</translation>
+    </message>
+    <message>
+        <source>the last writes made on %1</source>
+        <translation>les dernières écritures faites sur %1</translation>
+    </message>
+    <message>
+        <source>%1 (about %2)</source>
+        <translation>%1 (environ %2)</translation>
+    </message>
+    <message>
+        <source>%1: %2 were discarded</source>
+        <translation>%1 : %2 ont été abandonnées</translation>
+    </message>
+    <message>
+        <source>%1: ran on an older copy, without %2</source>
+        <translation>%1 : exécution sur une copie plus ancienne, sans %2</translation>
+    </message>
+    <message>
+        <source>[%1] Accepted with data loss: %2</source>
+        <translation>[%1] Accepté avec perte de données : %2</translation>
+    </message>
+    <message>
+        <source>[%1] Resolved with data loss: %2</source>
+        <translation>[%1] Résolu avec perte de données : %2</translation>
+    </message>
+    <message>
+        <source>[%1] Data loss: %2</source>
+        <translation>[%1] Perte de données : %2</translation>
     </message>
 </context>
 <context>
