@@ -133,10 +133,11 @@ private slots:
         QCOMPARE(changes.size(), 1);
     }
 
-    void dataIsLostOnlyIfReplicationFailedBeforeTheNode()
+    // No guest restarts on the older copy here, so no loss is certain.
+    void dataIsAtRiskOnlyIfReplicationFailedBeforeTheNode()
     {
         for (const auto &[lastSignOfLife, loss] :
-             {std::pair(9, DataLoss::None), std::pair(11, DataLoss::Some)}) {
+             {std::pair(9, DataLoss::None), std::pair(11, DataLoss::Unknown)}) {
             TrackedCluster cluster;
             cluster.show(proven(), 10);
             ClusterSnapshot s = proven();
