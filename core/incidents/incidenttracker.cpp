@@ -195,7 +195,7 @@ void IncidentTracker::adoptOutages(const QSet<int> &guests, const TrackedMoment 
 }
 
 // A loss is never part of planned work, so it raises an alert even if nothing else has.
-void IncidentTracker::addLoss(const WriteLoss &loss, const TrackedMoment &moment)
+void IncidentTracker::addLoss(const ObservedLoss &loss, const TrackedMoment &moment)
 {
     const auto isConcerned
         = [&loss](const TrackedIncident &tracked) { return tracked.concernsLoss(loss); };
@@ -240,7 +240,7 @@ void IncidentTracker::evaluate()
     followClusterStop(conditions, now);
     m_stranded.update(m_incidents, moment);
     const Presence presence = applyConditions(conditions, moment);
-    for (const WriteLoss &loss : m_unreplicated.observe(moment.view, now))
+    for (const ObservedLoss &loss : m_unreplicated.observe(moment.view, now))
         addLoss(loss, moment);
     const quint64 firstNewEvent = std::exchange(m_nextEvent, m_sources.log.next());
     for (TrackedIncident &incident : m_incidents) {

@@ -86,7 +86,7 @@ private:
     void addEvents(TrackedIncident &incident, quint64 firstNumber,
                    const TrackedMoment &moment) const;
     void adoptOutages(const QSet<int> &guests, const TrackedMoment &moment);
-    void addLoss(const WriteLoss &loss, const TrackedMoment &moment);
+    void addLoss(const ObservedLoss &loss, const TrackedMoment &moment);
     void publish(const QDateTime &now);
 
     IncidentStore &m_store;
