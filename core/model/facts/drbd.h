@@ -72,6 +72,11 @@ inline constexpr auto enumWords<DiskState> = std::array{
     "Inconsistent", "Outdated", "DUnknown",  "Consistent", "UpToDate"};
 static_assert(enumWords<DiskState>.size() == size_t(DiskState::UpToDate) + 1);
 
+constexpr bool isDiskLost(DiskState disk)
+{
+    return disk == DiskState::Diskless || disk == DiskState::Failed;
+}
+
 enum class SyncKind : quint8 { Resync, Verify };
 struct SyncProgress {
     SyncKind kind = SyncKind::Resync;

@@ -373,8 +373,7 @@ Verdict resourceVerdict(const ReplicationView &resource)
 bool hasLostDisk(const ReplicationView &resource)
 {
     return resource.state == VerdictState::Bad
-        && std::ranges::any_of(resource.sides, [](const DrbdResource &side) {
-               return side.disk == DiskState::Diskless || side.disk == DiskState::Failed;
-           });
+        && std::ranges::any_of(resource.sides,
+                               [](const DrbdResource &side) { return isDiskLost(side.disk); });
 }
 } // namespace Core

@@ -73,18 +73,26 @@ bool isFenceHandlerBan(const PacemakerBan &ban)
     return ban.id.startsWith(handlerBanPrefix);
 }
 
+QStringList fenceHandlerConstraintsOn(const ResourceName &volume, const NodeName &node,
+                                      const ClusterSnapshot &snapshot)
+{
+    QStringList ids;
+    for (const PacemakerBan &ban : bindingBansOn(node, snapshot)) {
+        if (!isFenceHandlerBan(ban))
+            continue;
+        // The id is that of the constraint's rule, or of the constraint.
+        const QString prefix = handlerBanPrefix + resourceOfVolume(volume).text();
+        const QString constraint = prefix + u'-' + ban.resource;
+        if (ban.id == prefix + "-rule-"_L1 + ban.resource || ban.id == constraint)
+            ids << constraint;
+    }
+    return ids;
+}
+
 bool isBannedByFenceHandler(const ResourceName &volume, const NodeName &node,
                             const ClusterSnapshot &snapshot)
 {
-    const auto matches = [&](const PacemakerBan &ban) {
-        if (!isFenceHandlerBan(ban))
-            return false;
-        // The id is that of the constraint's rule, or of the constraint.
-        const QString prefix = handlerBanPrefix + resourceOfVolume(volume).text();
-        return ban.id == prefix + "-rule-"_L1 + ban.resource
-            || ban.id == prefix + u'-' + ban.resource;
-    };
-    return std::ranges::any_of(bindingBansOn(node, snapshot), matches);
+    return !fenceHandlerConstraintsOn(volume, node, snapshot).isEmpty();
 }
 
 Message survivorPauseText(const NodeName &lost, const QList<GuestView> &guests,

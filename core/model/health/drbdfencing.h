@@ -20,6 +20,9 @@ PeerFencing peerFencingOf(const ResourceName &volume, const ClusterSnapshot &sna
 bool prefersGuestNode(const ResourceName &volume, const ClusterSnapshot &snapshot);
 
 bool isFenceHandlerBan(const PacemakerBan &ban);
+// The ids of the constraints of crm-fence-peer that forbid promoting the volume's resource there.
+QStringList fenceHandlerConstraintsOn(const ResourceName &volume, const NodeName &node,
+                                      const ClusterSnapshot &snapshot);
 // Whether a constraint of crm-fence-peer forbids promoting the volume's resource on the node.
 bool isBannedByFenceHandler(const ResourceName &volume, const NodeName &node,
                             const ClusterSnapshot &snapshot);

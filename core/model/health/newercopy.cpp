@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/newercopy.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/drbdfencing.h"
+#include "core/model/health/lastwriter.h"
 
 #include <array>
 
@@ -21,6 +23,7 @@ struct ComparedCopy {
     bool hasLaterGeneration = false;
 
     bool isUpToDate() const { return state.disk == DiskState::UpToDate; }
+    bool isLost() const { return isFresh && isDiskLost(state.disk); }
     bool isLinked() const { return isConnected(connectionOf(state)); }
     bool isSuspended() const { return state.flags.startsWith(u's'); }
     bool canWrite() const { return state.role == Role::Primary && !isSuspended(); }
@@ -29,17 +32,40 @@ struct ComparedCopy {
     bool hasFencedPeer() const { return state.peers.value(0).disk == DiskState::Outdated; }
 };
 
+// A detached disk keeps its metadata for as long as it can be read.
+const DrbdGeneration *generationOn(const NodeName &node, const ReplicationView &view,
+                                   const ClusterSnapshot &snapshot)
+{
+    const DrbdGenerations *known = freshFact(snapshot, node, &Machine::drbdGenerations);
+    const DrbdResource volume = view.sides.isEmpty() ? DrbdResource() : view.sides.first();
+    return !known ? nullptr : firstOf(known->list, [&volume](const DrbdGeneration &item) {
+        return item.resource == volume.name && item.volume == volume.volume;
+    });
+}
+
+bool hasLaterGenerationOnLostDisk(const NodeName &node, const ReplicationView &view,
+                                  const ClusterSnapshot &snapshot)
+{
+    if (view.sides.contains(node) && !isDiskLost(view.sides.value(node).disk))
+        return false;
+    const DrbdGeneration *own = generationOn(node, view, snapshot);
+    const DrbdGeneration *other = generationOn(peerOf(snapshot, node), view, snapshot);
+    const Ancestry ancestry = own && other ? generationRelation(*own, *other) : Ancestry::Unknown;
+    return ancestry == Ancestry::FirstIsNewer || ancestry == Ancestry::Diverged;
+}
+
 ComparedCopy comparedCopyOn(const NodeName &node, const ReplicationView &view, const Apart &apart,
                             const ClusterSnapshot &snapshot)
 {
     const bool isFirst = !apart.sides.isEmpty() && apart.sides.firstKey() == node;
+    const Ancestry newer = isFirst ? Ancestry::FirstIsNewer : Ancestry::SecondIsNewer;
     return {.node = node,
             .state = view.sides.value(node),
             .isFresh = view.sides.contains(node) && freshFact(snapshot, node, &Machine::drbd),
             .wasPrimary = apart.sides.value(node).wasPrimary,
             .isBanned = isBannedByFenceHandler(view.name, node, snapshot),
             .hasLaterGeneration
-            = apart.dataAncestry == (isFirst ? Ancestry::FirstIsNewer : Ancestry::SecondIsNewer)};
+            = apart.dataAncestry == newer || hasLaterGenerationOnLostDisk(node, view, snapshot)};
 }
 
 // A Primary starts a new data generation when it loses its peer, unless fencing suspends it first.
@@ -63,6 +89,12 @@ bool haveDiverged(const Apart &apart, const ComparedCopy &a, const ComparedCopy 
         || (mayHaveOwnGeneration(a, b) && mayHaveOwnGeneration(b, a));
 }
 
+// DRBD connects a diskless node without comparing its data, so only the constraint remains.
+bool isNewerOnLostDisk(const ComparedCopy &copy, const ComparedCopy &other)
+{
+    return copy.isLost() && other.isBanned && !copy.isBanned;
+}
+
 // A Consistent disk is not known to be behind: it may be that of a Primary that has rebooted.
 bool isNewerByDiskState(const ComparedCopy &copy, const ComparedCopy &other)
 {
@@ -70,13 +102,13 @@ bool isNewerByDiskState(const ComparedCopy &copy, const ComparedCopy &other)
     if (otherDisk == DiskState::Inconsistent || otherDisk == DiskState::Outdated)
         return copy.isUpToDate() && (copy.isFresh || other.isFresh);
     // While disconnected, a lost disk may have taken later writes with it.
-    const bool isLost = otherDisk == DiskState::Diskless || otherDisk == DiskState::Failed;
-    return isLost && copy.isFresh && copy.isUpToDate() && copy.isLinked();
+    return isDiskLost(otherDisk) && copy.isFresh && copy.isUpToDate() && copy.isLinked()
+        && !other.hasLaterGeneration && !isNewerOnLostDisk(other, copy);
 }
 
 bool isNewerByGeneration(const ComparedCopy &copy, const ComparedCopy &other)
 {
-    return copy.hasLaterGeneration && !other.canWrite();
+    return copy.hasLaterGeneration && (!other.canWrite() || (copy.isLost() && copy.isLinked()));
 }
 
 // An unreachable node may have written since its last report, so only a fresh copy can be older.
@@ -99,8 +131,8 @@ bool isNewerByConstraint(const ComparedCopy &copy, const ComparedCopy &other)
 }
 
 // The strongest evidence comes first.
-constexpr std::array newerCopyTests{isNewerByDiskState, isNewerByGeneration, isNewerByWrites,
-                                    isNewerByConstraint};
+constexpr std::array newerCopyTests{isNewerByDiskState, isNewerByGeneration, isNewerOnLostDisk,
+                                    isNewerByWrites, isNewerByConstraint};
 
 CopyComparison orderedCopies(const ComparedCopy &newer, const ComparedCopy &older)
 {
@@ -115,14 +147,27 @@ bool hasNoExclusiveWrites(const ComparedCopy &copy)
     return copy.isFresh && copy.isUpToDate() && copy.state.counters.outOfSync == Bytes()
         && (copy.isLinked() || !copy.canWrite());
 }
+
+// Only `copy` can be read.
+bool isSurvivingCopy(const ComparedCopy &copy, const ComparedCopy &other)
+{
+    return copy.isFresh && copy.isUpToDate() && !copy.isLinked() && !copy.isBanned
+        && (!other.isFresh || other.isLost()) && !other.hasLaterGeneration;
+}
 } // namespace
 
-CopyComparison compareCopies(const ReplicationView &view, const Apart &apart,
-                             const ClusterSnapshot &snapshot)
+QList<NodeName> nodesWithCopies(const ReplicationView &view, const ClusterSnapshot &snapshot)
 {
     QList<NodeName> nodes = nodesOf(snapshot);
     if (nodes.size() > 2)
         nodes.removeIf([&view](const NodeName &node) { return !view.sides.contains(node); });
+    return nodes;
+}
+
+CopyComparison compareCopies(const ReplicationView &view, const Apart &apart,
+                             const ClusterSnapshot &snapshot)
+{
+    const QList<NodeName> nodes = nodesWithCopies(view, snapshot);
     if (nodes.size() < 2)
         return {};
     const ComparedCopy a = comparedCopyOn(nodes[0], view, apart, snapshot);
@@ -139,6 +184,12 @@ CopyComparison compareCopies(const ReplicationView &view, const Apart &apart,
     }
     if (hasNoExclusiveWrites(a) && hasNoExclusiveWrites(b))
         return {.order = CopyOrder::Same};
+    for (const auto &[copy, other] : {std::pair(a, b), std::pair(b, a)}) {
+        if (isSurvivingCopy(copy, other)
+            && hasWrittenNothingAlone(other.node, view, apart, snapshot))
+            return copy.isUnchanged() ? CopyComparison{.order = CopyOrder::Same}
+                                      : orderedCopies(copy, other);
+    }
     return {};
 }
 } // namespace Core

@@ -7,6 +7,9 @@
 
 namespace Core
 {
+// The nodes that hold the volume, or should. A node that only votes is left out.
+QList<NodeName> nodesWithCopies(const ReplicationView &view, const ClusterSnapshot &snapshot);
+
 // Decides which copy of a volume is newer, for ReplicationView::copies. The disk state alone is not
 // enough, because a disconnected copy stays UpToDate. `apart` is empty while connected. Pure.
 CopyComparison compareCopies(const ReplicationView &view, const Apart &apart,

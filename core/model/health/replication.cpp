@@ -39,10 +39,8 @@ void setReplicationVerdict(ReplicationView &view, VerdictState state, const char
 
 bool assessDiskStates(ReplicationView &view, const Sides &sides)
 {
-    const Side *broken = firstOf(sides, [](const Side &side) {
-        return side.resource->disk == DiskState::Diskless
-            || side.resource->disk == DiskState::Failed;
-    });
+    const Side *broken
+        = firstOf(sides, [](const Side &side) { return isDiskLost(side.resource->disk); });
     const bool noGoodCopy = sides.size() > 1 && std::ranges::all_of(sides, [](const Side &side) {
                                 return side.resource->disk == DiskState::Inconsistent;
                             });
@@ -183,7 +181,17 @@ void assessOneSide(ReplicationView &view, const Side &side, const NodeName &abse
         setReplicationVerdict(view, VerdictState::Warning,
                               QT_TRANSLATE_NOOP("Core", "%1 is %2 behind, not replicating"),
                               {waits.text(), side.outOfSync()});
-    } else if (side.outOfSync().value == 0) {
+    } else if (view.copies.isNewerOn(absent)) {
+        setReplicationVerdict(
+            view, VerdictState::Warning,
+            QT_TRANSLATE_NOOP("Core", "%1 is unreachable and has the only current copy"),
+            {absent.text()});
+    } else if (side.resource->disk == DiskState::Consistent) {
+        setReplicationVerdict(
+            view, VerdictState::Warning,
+            QT_TRANSLATE_NOOP("Core", "%1 is unreachable and may have the only current copy"),
+            {absent.text()});
+    } else if (side.outOfSync().value == 0 || !view.copies.isOlderOn(absent)) {
         setReplicationVerdict(view, VerdictState::Warning,
                               QT_TRANSLATE_NOOP("Core", "not replicating, %1 is unreachable"),
                               {absent.text()});

@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/lastwriter.h"
+
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/drbdfencing.h"
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace std::chrono_literals;
+
+namespace
+{
+// A Primary writes alone only after its handler has fenced or banned the peer.
+bool isExcludedByHandler(const NodeName &peer, const ReplicationView &view,
+                         const ClusterSnapshot &snapshot)
+{
+    // A Primary that has lost the race of the handlers is demoted, and stays suspended.
+    const DrbdResource side = view.sides.value(peer);
+    if (side.role == Role::Secondary && side.flags.startsWith(u's'))
+        return false;
+    switch (peerFencingOf(view.name, snapshot)) {
+    case PeerFencing::None:
+        break;
+    case PeerFencing::Constraint:
+        return freshFact(snapshot, peer, &Machine::pacemaker)
+            && !isBannedByFenceHandler(view.name, peer, snapshot);
+    case PeerFencing::OtherHandler:
+        return true;
+    }
+    return false;
+}
+
+// No cluster manager promotes a node while its peer is the only Primary.
+bool wasSecondaryOfPrimary(const DrbdResource &peerSide, const DrbdLog &peerLog)
+{
+    const QList<DrbdLogEntry> entries
+        = logEntriesForResource(peerSide.name, peerSide.minor, peerLog);
+    const auto hasRole = [](const DrbdLogEntry &entry) { return entry.peer != Role::Unknown; };
+    const auto last = std::find_if(entries.crbegin(), entries.crend(), hasRole);
+    return peerSide.role == Role::Primary && last != entries.crend()
+        && last->peer == Role::Secondary;
+}
+
+// The node last reported being connected, and this console lost it when its peer did.
+bool wasSeenToFailConnected(const Machine &node, const ReplicationView &view, const Apart &apart)
+{
+    // DRBD notices a dead peer within 11 s, and the clocks differ.
+    constexpr qint64 toleranceSeconds = 30;
+    const auto side = view.sides.constFind(node.name);
+    return side != view.sides.cend() && connectionOf(*side) == DrbdConnection::Connected
+        && node.contact.since
+        && std::abs(node.contact.since->secsTo(apart.since)) <= toleranceSeconds;
+}
+
+// Compares two times of the peer's clock. cman drops a dead node after the token and the consensus
+// timeouts, so an earlier loss of the replication link shows as a longer interval.
+bool leftClusterWithConnection(const NodeName &node, const NodeName &peer, const Apart &apart,
+                               const ClusterSnapshot &snapshot)
+{
+    const FenceDomain *domain = freshFact(snapshot, peer, &Machine::fenceDomain);
+    const Members *members = freshFact(snapshot, peer, &Machine::members);
+    const Member *member = members ? firstWith(*members, &Member::name, node) : nullptr;
+    if (!domain || !member || !domain->lastDeparture || domain->lastDeparture->nodeId != member->id
+        || !snapshot.configuration || apart.sinceBy != peer)
+        return false;
+    const ClusterConfig &config = *snapshot.configuration;
+    const std::chrono::milliseconds detection = domain->lastDeparture->wasRequested
+        ? 0ms
+        : config.totemToken.value_or(10s) + config.totemConsensus.value_or(2s) + 2s;
+    // A node that has left is fenced or shut down within this time.
+    constexpr auto longestFence = 60s;
+    const std::chrono::milliseconds interval(apart.since.msecsTo(domain->lastDeparture->at));
+    return interval <= detection && interval >= -longestFence;
+}
+} // namespace
+
+bool hasWrittenNothingAlone(const NodeName &node, const ReplicationView &view, const Apart &apart,
+                            const ClusterSnapshot &snapshot)
+{
+    const NodeName peer = peerOf(snapshot, node);
+    if (isExcludedByHandler(peer, view, snapshot))
+        return true;
+    const DrbdLog *log = freshFact(snapshot, peer, &Machine::drbdLog);
+    if (log && wasSecondaryOfPrimary(view.sides.value(peer), *log))
+        return true;
+    const Machine &machine = machineOf(snapshot, node);
+    if (!apart.since.isValid() || freshFact(machine, machine.drbd))
+        return false;
+    // A report of the disconnection proves that the node outlived it.
+    if (view.sides.contains(node) && !isConnected(connectionOf(view.sides.value(node))))
+        return false;
+    return wasSeenToFailConnected(machine, view, apart)
+        || leftClusterWithConnection(node, peer, apart, snapshot);
+}
+} // namespace Core

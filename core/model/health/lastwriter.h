@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/health/divergence.h"
+#include "core/model/health/replication.h"
+
+namespace Core
+{
+// Whether the node, whose disk cannot be read, is proven to have acknowledged no write since its
+// peer lost the connection to it. The peer must report an UpToDate disk. Pure.
+bool hasWrittenNothingAlone(const NodeName &node, const ReplicationView &view, const Apart &apart,
+                            const ClusterSnapshot &snapshot);
+} // namespace Core
