@@ -81,6 +81,15 @@ void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const Clu
     if (!sides.isEmpty())
         offers << (open == sides.cend() ? sides.last() : *open);
 }
+
+// The writes of a guest may depend on an action on the node that holds them.
+bool actsOnNode(Core::Remedy remedy)
+{
+    using enum Core::Remedy;
+    constexpr std::array remedies{RestoreNode,    PowerOn,     PauseReplication,
+                                  EndMaintenance, JoinCluster, Disconnect};
+    return std::ranges::count(remedies, remedy) > 0;
+}
 } // namespace
 
 QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view)
@@ -149,6 +158,12 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::DiscardWrites;
     case Core::Remedy::ReplaceDisk:
         return Core::VerbKind::ReplaceDisk;
+    case Core::Remedy::StartOlderCopy:
+        return Core::VerbKind::EnableService;
+    case Core::Remedy::DisableGuest:
+        return Core::VerbKind::DisableService;
+    case Core::Remedy::Disconnect:
+        return Core::VerbKind::Disconnect;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
     case Core::Remedy::ResumeJob:
@@ -160,8 +175,7 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
 
 Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot)
 {
-    // The newer writes of a guest are kept by an action on its old node.
-    if (problem.guest > 0 && problem.kind != Core::ProblemKind::NewerWrites)
+    if (problem.guest > 0 && !actsOnNode(problem.remedy))
         return guestSubject(problem.guest);
     if (!problem.node.isEmpty())
         return machineSubject(problem.node);
@@ -182,10 +196,11 @@ ActionOffer remedyOffer(Core::VerbKind kind, const Core::Problem &problem, const
     const Subject subject = remedySubject(problem, *view.snapshot);
     if (const std::optional<ActionOffer> inMenu = offerOf(kind, subject, view))
         return *inMenu;
-    Core::Verb verb{.kind = kind, .vmid = problem.guest, .resource = problem.resource};
+    const int guest = subject.kind == SubjectKind::Guest ? problem.guest : 0;
+    Core::Verb verb{.kind = kind, .vmid = guest, .resource = problem.resource};
     if (kind == VerbKind::DiscardWrites)
         verb.target = problem.node;
-    if (problem.guest == 0)
+    if (guest == 0)
         verb.node = problem.node.isEmpty() ? Core::nodesOf(*view.snapshot).value(0) : problem.node;
     return offerOf(verb, view);
 }

@@ -147,6 +147,12 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::StartGuest:
     case Core::Remedy::StartCluster:
         return ProblemWords::tr("Start…");
+    case Core::Remedy::StartOlderCopy:
+        return ProblemWords::tr("Start from the older copy…");
+    case Core::Remedy::DisableGuest:
+        return ProblemWords::tr("Keep it stopped…");
+    case Core::Remedy::Disconnect:
+        return ProblemWords::tr("Disconnect %1…").arg(problem.resource.text());
     case Core::Remedy::Unfreeze:
         return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:

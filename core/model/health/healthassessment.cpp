@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/checkproblems.h"
 #include "core/model/health/clusterproblems.h"
+#include "core/model/health/copyadvice.h"
 #include "core/model/health/dataproblems.h"
 #include "core/model/health/diskproblems.h"
 #include "core/model/health/failoverproblems.h"
@@ -126,6 +127,9 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     addResourceDependencies(problems, m_guests, snapshot);
     addDefaultFixes(problems);
     guardAdviceOnReplicas(problems, snapshot);
+    if (std::ranges::count(m_replication, VerdictState::Ok, &ReplicationView::state)
+        < m_replication.size())
+        guardAdvice(problems, m_guests, snapshot);
     applyJobs(problems, snapshot);
     Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
                   .data = withOtherDataProblems(

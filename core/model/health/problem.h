@@ -116,7 +116,10 @@ enum class Remedy : quint8 {
     RestoreNode,
     PauseReplication,
     DiscardWrites,
-    ReplaceDisk
+    ReplaceDisk,
+    StartOlderCopy,
+    DisableGuest,
+    Disconnect // the resource, on the node
 };
 
 template <>
@@ -144,7 +147,10 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "restore-node",
                                                      "pause-replication",
                                                      "discard-writes",
-                                                     "replace-disk"};
+                                                     "replace-disk",
+                                                     "start-older-copy",
+                                                     "disable-guest",
+                                                     "disconnect"};
 
 // A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
 // guest's unchecked setting and for the count of design risks, through the snapshot.

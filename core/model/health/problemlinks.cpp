@@ -98,7 +98,9 @@ bool followsFromNodeLoss(const Problem &loss, const Problem &effect)
     const bool awaitsFence = isAnyOf(loss, {NodeSilent, Fencing, FencingFails});
     if (isAnyOf(effect, {IoSuspended, ResourceStopped}))
         return awaitsFence;
-    if (effect.node != loss.node)
+    // A guest that waits for the node's copy stays down after the failover, and needs a decision.
+    if (effect.node != loss.node
+        || (effect.kind == GuestDown && !effect.resource.isEmpty() && !awaitsFence))
         return false;
     return isAnyOf(effect, {GuestDown, GuestRestarted, ResourceFailed, QuorumLost, Check})
         || (effect.kind == GuestFailed && awaitsFence);
