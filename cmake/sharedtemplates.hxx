@@ -47,7 +47,7 @@ inline void useModel(Core::ClusterSnapshot &snapshot, Core::ActionPlan &plan, Co
     static_cast<void>(&useResult<PowerState>);
     snapshot = {};
     snapshot.machines[NodeName()] = snapshot.machines.value(NodeName());
-    plan.steps.push_back({});
+    plan.steps.push_back(plan.steps.front());
     useValue(snapshot, snapshot);
     useValue(plan, plan);
     useValue(health, health);

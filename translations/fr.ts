@@ -3491,6 +3491,7 @@
     </message>
     <message>
         <source>%1 has %2 of changes not replicated to %3. Once %1 is Secondary, DRBD may discard these changes on reconnection (%4).</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%2 de modifications de %1 ne sont pas répliqués vers %3. Une fois %1 passé en Secondary, DRBD risque de les écraser à la reconnexion (%4).</translation>
     </message>
     <message>
@@ -4052,6 +4053,7 @@
     </message>
     <message>
         <source>When %1 rejoins, DRBD may discard the changes made by %2 to %3 since the link was lost, without saving them (%4). Repair or reconnect %3 first.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>À la réintégration de %1, DRBD risque d’écraser, sans les sauvegarder, les modifications apportées par %2 à %3 depuis la coupure du lien (%4). Réparez ou reconnectez d’abord %3.</translation>
     </message>
     <message>
@@ -7133,6 +7135,7 @@
     </message>
     <message>
         <source>The copy on %1 is newer. Connect first, or the copies will diverge</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La copie de %1 est plus récente. Connectez d’abord la ressource, sinon les copies divergeront</translation>
     </message>
     <message>
@@ -8623,10 +8626,12 @@
     </message>
     <message>
         <source>data from %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>les données du %1</translation>
     </message>
     <message>
         <source>the existing data</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>les données existantes</translation>
     </message>
     <message>
@@ -8635,14 +8640,17 @@
     </message>
     <message>
         <source>%1 would start on %2 with %3. %4 may have written to %5 since then</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 démarrerait sur %2 avec %3. %4 a peut-être écrit sur %5 entre-temps</translation>
     </message>
     <message>
         <source>%1 would start on %2 with %3. Later writes by %4 to %5 would be missing. Connect %5 first</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 démarrerait sur %2 avec %3. Il manquerait les écritures effectuées ensuite par %4 sur %5. Connectez d’abord %5</translation>
     </message>
     <message>
         <source>%1 would start on %2 with %3. Later writes by %4 to %5 would be missing. If %4 rejoins, only one of the two copies can be kept</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 démarrerait sur %2 avec %3. Il manquerait les écritures effectuées ensuite par %4 sur %5. Si %4 réintègre le cluster, une seule des deux copies pourra être conservée</translation>
     </message>
     <message>
@@ -10116,6 +10124,7 @@
     </message>
     <message>
         <source>%1 is disconnected. Without %2, %5 would start %3 on another node with %4</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 est déconnectée. En l’absence de %2, %5 démarrerait %3 sur l’autre nœud, en utilisant %4</translation>
     </message>
     <message>
@@ -16518,6 +16527,7 @@
     </message>
     <message>
         <source>%1 holds the good copy of %2: UpToDate, data generation %3.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 possède la bonne copie de %2&#xa0;: UpToDate, génération de données %3.</translation>
     </message>
     <message>
@@ -16530,6 +16540,7 @@
     </message>
     <message>
         <source>%1 may have written data to %2 that %3 never received. Keep the old disk, and reconnect the resource first.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 a peut-être écrit sur %2 des données que %3 n’a jamais reçues. Conservez l’ancien disque et reconnectez d’abord la ressource.</translation>
     </message>
     <message>
@@ -16546,6 +16557,7 @@
     </message>
     <message>
         <source>%1 is disconnected, so writes that reached only the failed disk cannot be detected. It will be started as Secondary on %2.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La ressource %1 est déconnectée&#xa0;: les écritures qui n’ont atteint que le disque en panne sont indétectables. Elle sera démarrée en Secondary sur %2.</translation>
     </message>
     <message>
@@ -16819,6 +16831,7 @@
     </message>
     <message>
         <source>The old disk of %1 has writes to %2 that %3 never received. Recover the data you need, then remove that disk.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>L’ancien disque de %1 contient des écritures sur %2 que %3 n’a jamais reçues. Récupérez les données utiles, puis retirez ce disque.</translation>
     </message>
     <message>
@@ -23322,23 +23335,183 @@
     </message>
     <message>
         <source>%1: %2 were discarded</source>
-        <translation>%1 : %2 ont été abandonnées</translation>
+        <translation>%1&#xa0;: %2 ont été abandonnées</translation>
     </message>
     <message>
         <source>%1: ran on an older copy, without %2</source>
-        <translation>%1 : exécution sur une copie plus ancienne, sans %2</translation>
+        <translation>%1&#xa0;: exécution sur une copie plus ancienne, sans %2</translation>
     </message>
     <message>
         <source>[%1] Accepted with data loss: %2</source>
-        <translation>[%1] Accepté avec perte de données : %2</translation>
+        <translation>[%1] Accepté avec perte de données&#xa0;: %2</translation>
     </message>
     <message>
         <source>[%1] Resolved with data loss: %2</source>
-        <translation>[%1] Résolu avec perte de données : %2</translation>
+        <translation>[%1] Résolu avec perte de données&#xa0;: %2</translation>
     </message>
     <message>
         <source>[%1] Data loss: %2</source>
-        <translation>[%1] Perte de données : %2</translation>
+        <translation>[%1] Perte de données&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>These guests start once %1 is back with their data: %2</source>
+        <translation>Ces invités démarreront au retour de %1, qui détient leurs données : %2</translation>
+    </message>
+    <message>
+        <source>%1. Connect %2 first</source>
+        <translation>%1. Connectez d’abord %2</translation>
+    </message>
+    <message>
+        <source>%1. This loss was not confirmed, so the step was not run</source>
+        <translation>%1. Cette perte n’a pas été confirmée : l’étape n’a pas été exécutée</translation>
+    </message>
+    <message>
+        <source>This action can lose writes, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
+        <translation>Cette action peut perdre des écritures : --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>its latest writes were only on the lost disk of %1</source>
+        <translation>ses dernières écritures n’étaient que sur le disque perdu de %1</translation>
+    </message>
+    <message>
+        <source>its latest writes may have been only on the lost disk of %1</source>
+        <translation>ses dernières écritures n’étaient peut-être que sur le disque perdu de %1</translation>
+    </message>
+    <message>
+        <source>it waits for %1, which has its only current copy</source>
+        <translation>il attend %1, qui détient sa seule copie à jour</translation>
+    </message>
+    <message>
+        <source>it waits for %1, which may have its only current copy</source>
+        <translation>il attend %1, qui détient peut-être sa seule copie à jour</translation>
+    </message>
+    <message>
+        <source>If the disk of %1 can be recovered, put it back and attach it first. Otherwise start %2 from the older copy on %3, which loses %4</source>
+        <translation>Si le disque de %1 est récupérable, remettez-le et attachez-le d’abord. Sinon, démarrez %2 sur l’ancienne copie de %3, ce qui perd %4</translation>
+    </message>
+    <message>
+        <source>Bring %1 back, and keep its disks. Only if they are lost, start %2 from the older copy with “binomectl ha CLUSTER enable %2”, which loses %3</source>
+        <translation>Remettez %1 en service, et conservez ses disques. S’ils sont perdus, et seulement dans ce cas, démarrez %2 sur l’ancienne copie avec « binomectl ha CLUSTER enable %2 », ce qui perd %3</translation>
+    </message>
+    <message>
+        <source>Bring %1 back, and keep its disks</source>
+        <translation>Remettez %1 en service, et conservez ses disques</translation>
+    </message>
+    <message>
+        <source>%1 is stopped: %2</source>
+        <translation>%1 est arrêté : %2</translation>
+    </message>
+    <message>
+        <source>%1. %2. First keep %3 stopped</source>
+        <translation>%1. %2. Maintenez d’abord %3 à l’arrêt</translation>
+    </message>
+    <message>
+        <source>%1. %2. First disconnect %3 on %4, so that you can choose the copy to keep</source>
+        <translation>%1. %2. Déconnectez d’abord %3 sur %4, afin de pouvoir choisir la copie à garder</translation>
+    </message>
+    <message>
+        <source>Do not start %1 yet</source>
+        <translation>Ne démarrez pas encore %1</translation>
+    </message>
+    <message>
+        <source>%1. To avoid that, bring %2 back. Otherwise: %3</source>
+        <translation>%1. Pour l’éviter, remettez %2 en service. Sinon : %3</translation>
+    </message>
+    <message>
+        <source>Do not repair the replication link yet</source>
+        <translation>Ne réparez pas encore le lien de réplication</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable and has the only current copy</source>
+        <translation>%1 est injoignable et détient la seule copie à jour</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable and may have the only current copy</source>
+        <translation>%1 est injoignable et détient peut-être la seule copie à jour</translation>
+    </message>
+    <message>
+        <source>the writes that only %1 received</source>
+        <translation>les écritures reçues par %1 seul</translation>
+    </message>
+    <message>
+        <source>any writes that only %1 received (it is unknown whether there are any)</source>
+        <translation>les éventuelles écritures reçues par %1 seul (on ignore s’il y en a)</translation>
+    </message>
+    <message>
+        <source>the writes that only %1 received, since %2</source>
+        <translation>les écritures reçues par %1 seul depuis %2</translation>
+    </message>
+    <message>
+        <source>any writes that only %1 received, since %2 (it is unknown whether there are any)</source>
+        <translation>les éventuelles écritures reçues par %1 seul depuis %2 (on ignore s’il y en a)</translation>
+    </message>
+    <message>
+        <source>%1 would start on %3, and lose %2</source>
+        <translation>%1 démarrerait sur %3 et perdrait %2</translation>
+    </message>
+    <message>
+        <source>%1 would lose %2</source>
+        <translation>%1 perdrait %2</translation>
+    </message>
+    <message>
+        <source>Once the replication resumes, %1 would lose %2</source>
+        <translation>À la reprise de la réplication, %1 perdrait %2</translation>
+    </message>
+    <message>
+        <source>The amount written to %1 on %2 is unknown</source>
+        <translation>La quantité écrite dans %1 sur %2 est inconnue</translation>
+    </message>
+    <message>
+        <source>%3 of %1 has changed on %2</source>
+        <translation>Modifications de %1 sur %2 : %3</translation>
+    </message>
+    <message>
+        <source>At least %3 of %1 had changed on %2</source>
+        <translation>Modifications de %1 sur %2 : au moins %3</translation>
+    </message>
+    <message>
+        <source>%2 will be copied from %1, which has data generation %3.</source>
+        <translation>%2 sera copié depuis %1, dont la génération de données est %3.</translation>
+    </message>
+    <message>
+        <source>%1 is Primary on %2 without a disk or a connection. Stop its guests, and make it Secondary first.</source>
+        <translation>%1 est Primary sur %2, sans disque ni connexion. Arrêtez ses invités, puis passez-le en Secondary.</translation>
+    </message>
+    <message>
+        <source>%1 will be started as Secondary on %2.</source>
+        <translation>%1 sera démarré en Secondary sur %2.</translation>
+    </message>
+    <message>
+        <source>%1 is left for a separate plan, because %2.</source>
+        <translation>%1 fera l’objet d’un plan distinct, car %2.</translation>
+    </message>
+    <message>
+        <source>The copy of %1 on %2 is back, so no write needs to be lost</source>
+        <translation>La copie de %1 sur %2 est de retour : il n’est plus nécessaire de perdre des écritures</translation>
+    </message>
+    <message>
+        <source>Mark %1 as UpToDate on %2</source>
+        <translation>Marquer %1 comme UpToDate sur %2</translation>
+    </message>
+    <message>
+        <source>Remove the constraint %1</source>
+        <translation>Supprimer la contrainte %1</translation>
+    </message>
+    <message>
+        <source>%2 has no usable copy of %1. Bring %3 back</source>
+        <translation>%2 n’a pas de copie utilisable de %1. Remettez %3 en service</translation>
+    </message>
+    <message>
+        <source>If %3 returns with its disk, %1 has a split brain, and only one of the two copies can be kept</source>
+        <translation>Si %3 revient avec son disque, %1 sera en split-brain, et une seule des deux copies pourra être gardée</translation>
+    </message>
+    <message>
+        <source>Start %1 from the older copy on %2</source>
+        <translation>Démarrer %1 sur l’ancienne copie de %2</translation>
+    </message>
+    <message>
+        <source>%1 is not running yet</source>
+        <translation>%1 n’est pas encore démarré</translation>
     </message>
 </context>
 <context>
@@ -29962,6 +30135,18 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Replace disk…</source>
         <translation>Remplacer le disque…</translation>
+    </message>
+    <message>
+        <source>Start from the older copy…</source>
+        <translation>Démarrer sur l’ancienne copie…</translation>
+    </message>
+    <message>
+        <source>Keep it stopped…</source>
+        <translation>Maintenir à l’arrêt…</translation>
+    </message>
+    <message>
+        <source>Disconnect %1…</source>
+        <translation>Déconnecter %1…</translation>
     </message>
 </context>
 <context>

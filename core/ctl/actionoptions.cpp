@@ -3,6 +3,7 @@
 #include "core/ctl/actionoptions.h"
 
 #include "core/action/engine/approval.h"
+#include "core/action/safety/copyguard.h"
 #include "core/base/terminal.h"
 #include "core/ctl/console.h"
 
@@ -24,7 +25,7 @@ std::optional<QString> automaticConfirmation(const ActionPlan &plan)
 {
     const bool overrides = plan.needs == UserRole::Administrator
         && plan.confirmation.kind == ConfirmationKind::TypeName;
-    if (overrides || plan.confirmation.stopsService)
+    if (overrides || plan.confirmation.stopsService || losesWrites(plan))
         return std::nullopt;
     return plan.confirmation.expected;
 }
@@ -82,6 +83,11 @@ Expected<Approval> obtainApproval(const ActionPlan &plan, const ActionOptions &o
     }
     if (!options.yes)
         return failure(ErrorKind::Cancelled, Message::tr("Cancelled"));
+    if (losesWrites(plan))
+        return failure(ErrorKind::Refused,
+                       Message::tr("This action can lose writes, so --yes is not enough. "
+                                   "Add --confirm \"%1\"",
+                                   {plan.confirmation.expected}));
     if (plan.needs != UserRole::Administrator)
         return failure(ErrorKind::Refused,
                        Message::tr("This action leaves a service stopped, so --yes is not enough. "

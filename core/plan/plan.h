@@ -6,8 +6,10 @@
 #include "core/base/command.h"
 #include "core/model/facts/bmcorder.h"
 #include "core/model/facts/clustersnapshot.h"
+#include "core/model/facts/copyeffects.h"
 #include "core/model/facts/stepeffect.h"
 #include "core/model/health/finding.h"
+#include "core/model/health/writeloss.h"
 #include "core/plan/plannedchanges.h"
 #include "core/plan/userrole.h"
 #include "core/plan/verbs.h"
@@ -92,7 +94,8 @@ struct GuestStarts {
 
 struct StepInfo {
     Message title;
-    QString preview; // the exact command, never translated
+    CopyEffects copies; // checked against fresh facts just before the step; see copyguard.h
+    QString preview = {}; // the exact command, never translated
     std::chrono::seconds timeout{30};
     bool pointOfNoReturn = false; // the action cannot be cancelled from this step on
     // After the point of no return, a cancel may still end the action before this step, because the
@@ -119,6 +122,7 @@ struct StepInfo {
     Message leftOnCancel = {};
     SafeState safeState = {};
     GuestStarts starts = {};
+    QList<AcceptedLoss> acceptedLosses = {}; // named by the plan and its confirmation
     friend bool operator==(const StepInfo &, const StepInfo &) = default;
 };
 // Every step must be verifiable: execute and verify are required.

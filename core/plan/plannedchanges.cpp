@@ -82,6 +82,17 @@ Message changeText(const GuestChange &change, const MessageList &names,
 }
 } // namespace
 
+CopyEffects plannedStarts(const PlannedChanges &changes)
+{
+    CopyEffects starts
+        = changes.othersUnpredicted ? CopyEffects::startsWaiting() : CopyEffects::none();
+    for (const auto &[guest, change] : changes.guests.asKeyValueRange()) {
+        if (change.kind != GuestChangeKind::Stops && change.kind != GuestChangeKind::Unpredicted)
+            starts = starts + CopyEffects::starts({guest}, change.to);
+    }
+    return starts;
+}
+
 Impact impactOf(const PlannedChanges &changes)
 {
     if (changes.stopsAllGuests)

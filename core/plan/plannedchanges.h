@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/facts/clusterconfig.h"
+#include "core/model/facts/copyeffects.h"
 #include "core/model/prediction/prediction.h"
 
 #include <QMap>
@@ -44,6 +45,9 @@ struct PlannedChanges {
     std::optional<Verdict> failover = {}; // the verdict afterwards, for a plan without a verb
     friend bool operator==(const PlannedChanges &, const PlannedChanges &) = default;
 };
+
+// The declaration of a step that lets the HA manager make these changes.
+CopyEffects plannedStarts(const PlannedChanges &changes);
 
 // The impact on the users of the guests.
 enum class Harm : quint8 {

@@ -105,6 +105,7 @@ Step authorizeWatcherStep(const SetupState &state, const NodeName &machine)
         watcherCommand({u"key"_s, watcherFileName(state.spec.profile.name, u"key"_s)})};
     Step step = stepWithStateTests(
         {.title = Message::tr("Authorize the watcher's SSH key on %1", {machine.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 1min},
         {create, {machine, authorize(u"KEY"_s)}}, {});
     step.execute = [=](Shell &shell) {
@@ -187,6 +188,7 @@ Step startWatcherStep(const SetupState &state)
             });
     };
     return {{.title = Message::tr("Add the cluster to watch.json, and start the watcher"),
+             .copies = CopyEffects::none(),
              .preview = machine.text()
                  + u"# systemctl enable binome-watch; systemctl restart binome-watch"_s,
              .timeout = 3min},
@@ -323,6 +325,7 @@ void undoAlerts(const StageRequest &request, ActionPlan &plan)
         files.others.insert(watcherFileName(name, suffix), {});
     Step step = commandStep(
         {.title = Message::tr("Remove the cluster and its key from %1", {machine.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 3min},
         machine, watcherFilesCommand(clusters.isEmpty() ? u"stop"_s : u"apply"_s, watcher, files));
     if (!clusters.isEmpty())

@@ -183,6 +183,7 @@ Planner targetChangePlanner(const NodeName &machine, const TargetChange &change)
         = [=](const WatcherState &watcher, const WatcherFiles &files, ActionPlan &plan) {
               Step step = commandStep(
                   {.title = Message::tr("Validate and write watch.json, then restart the watcher"),
+                   .copies = CopyEffects::none(),
                    .timeout = 3min},
                   machine, watcherFilesCommand(u"apply"_s, watcher, files));
               step.verify = [machine](Shell &shell) { return awaitWatcher(shell, machine); };
@@ -199,7 +200,8 @@ Planner targetTestPlanner(const NodeName &machine, const AlertTarget &target)
                           ActionPlan &plan) {
         const Command test = watcherFilesCommand(u"test"_s, watcher,
                                                  {withAlertTargets(files.configuration, {target})});
-        plan.steps = {requireReply(commandStep({.title = title, .timeout = 6min}, machine, test))};
+        plan.steps = {requireReply(commandStep(
+            {.title = title, .copies = CopyEffects::none(), .timeout = 6min}, machine, test))};
     };
     return watcherPlanner(machine, title, UserRole::Operator, {target, target}, fill);
 }

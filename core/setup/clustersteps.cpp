@@ -31,18 +31,19 @@ constexpr auto isResetScript = R"(! pidof corosync pacemakerd && ! ls /var/lib/p
 Step resetClusterConfigStep(const NodeName &node, Message title)
 {
     return stepWithStateTests(
-        {.title = std::move(title), .timeout = 5min}, {{node, visibleScript(resetScript)}},
+        {.title = std::move(title), .copies = CopyEffects::none(), .timeout = 5min},
+        {{node, visibleScript(resetScript)}},
         {{node, visibleScript(isResetScript),
           Message::tr("The cluster services on %1 did not stop.", {node.text()})}});
 }
 
 Step createKeyStep(const NodeName &node)
 {
-    return stepWithStateTests(
-        {.title = Message::tr("Create the corosync key on %1", {node.text()})},
-        {{node, commandLine({u"corosync-keygen"_s})}},
-        {{node, commandLine({u"test"_s, u"-s"_s, authkeyPath}),
-          Message::tr("%1 has no corosync key.", {node.text()})}});
+    return stepWithStateTests({.title = Message::tr("Create the corosync key on %1", {node.text()}),
+                               .copies = CopyEffects::none()},
+                              {{node, commandLine({u"corosync-keygen"_s})}},
+                              {{node, commandLine({u"test"_s, u"-s"_s, authkeyPath}),
+                                Message::tr("%1 has no corosync key.", {node.text()})}});
 }
 
 Step copyKeyStep(const NodeName &from, const NodeName &to)
@@ -59,6 +60,7 @@ Step copyKeyStep(const NodeName &from, const NodeName &to)
         });
     };
     return {{.title = Message::tr("Copy the corosync key to %1", {to.text()}),
+             .copies = CopyEffects::none(),
              .preview = previewOn(from, commandLine({u"cat"_s, authkeyPath})) + u'\n'
                  + previewOn(to, writeCommand({to, authkeyPath, {}, u"400"_s}))},
             copy,
@@ -77,7 +79,8 @@ Step startClusterServiceStep(const QList<NodeName> &nodes, const QString &servic
     const Message title = nodes.size() > 1
         ? Message::tr("Start %1 on both nodes", {service})
         : Message::tr("Start %1 on %2", {service, nodes.first().text()});
-    return stepWithStateTests({.title = title, .timeout = 5min}, commands, tests);
+    return stepWithStateTests({.title = title, .copies = CopyEffects::none(), .timeout = 5min},
+                              commands, tests);
 }
 
 constexpr auto twoMembersScript = R"(corosync-quorumtool -s | grep '^Nodes: *2$')";

@@ -57,6 +57,7 @@ Step awaitReloadStep(const SetupSpec &spec, const QByteArray &conf)
                                   "corosync -u pve-cluster” there.",
                                   {node.text()})});
     return watchStep({.title = Message::tr("Wait until both nodes have loaded the file"),
+                      .copies = CopyEffects::none(),
                       .preview = previewOf(loaded)},
                      [tests](Shell &shell) { return awaitTests(shell, tests); });
 }

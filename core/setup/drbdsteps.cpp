@@ -98,6 +98,7 @@ Step writeDrbdResourceStep(const DrbdResourceFile &file, const QList<NodeName> &
         return done;
     };
     return {{.title = Message::tr("Write %1", {file.path}),
+             .copies = CopyEffects::none(),
              .preview = preview.join(u'\n'),
              .timeout = 2min},
             write,
@@ -112,6 +113,7 @@ Step copyDrbdResourceStep(const QString &path, const NodeName &from, const NodeN
         });
     };
     return {{.title = Message::tr("Copy %1 to %2", {path, to.text()}),
+             .copies = CopyEffects::none(),
              .preview = previewOn(from, commandLine({u"cat"_s, path})) + u'\n'
                  + previewOn(to, writeCommand({to, path, {}, u"600"_s})),
              .timeout = 2min},
@@ -123,6 +125,7 @@ Step createDrbdMetadataStep(const NodeName &node, const QString &resource, const
 {
     return stepWithStateTests(
         {.title = Message::tr("Create the metadata of %1 on %2", {resource, node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 5min},
         {{node, visibleScript(createMetadataScript, {resource})}},
         {{node, visibleScript(hasMetadataScript, {backing}),
@@ -141,7 +144,9 @@ Step connectDrbdStep(const QList<NodeName> &nodes, const QString &resource)
                                   "firewalls.",
                                   {resource})});
     }
-    return stepWithStateTests({.title = Message::tr("Connect %1", {resource}), .timeout = 90s},
+    return stepWithStateTests({.title = Message::tr("Connect %1", {resource}),
+                               .copies = CopyEffects::none(),
+                               .timeout = 90s},
                               commands, tests);
 }
 
@@ -149,6 +154,7 @@ Step startFirstSyncStep(const NodeName &source, const QString &resource)
 {
     return stepWithStateTests(
         {.title = Message::tr("Start the first sync of %1 from %2", {resource, source.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 1min,
          .pointOfNoReturn = true},
         {{source, visibleScript(firstSyncScript, {resource})}},
@@ -160,6 +166,7 @@ Step awaitDrbdSyncStep(const NodeName &node, const QString &resource)
 {
     return watchStep(
         {.title = Message::tr("Wait until %1 is in sync", {resource}),
+         .copies = CopyEffects::none(),
          .preview = previewOn(node, commandLine({u"drbdadm"_s, u"dstate"_s, resource})),
          .timeout = 72h,
          .mayStopWatching = true},

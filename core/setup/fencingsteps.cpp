@@ -215,6 +215,7 @@ Step verifyBmcsStep(const SetupSpec &spec, const BmcPasswords &passwords)
         return checkBmcOwners(spec, identities);
     };
     return readOnlyStep({.title = Message::tr("Check that each BMC belongs to its node"),
+                         .copies = CopyEffects::none(),
                          .preview = preview.join(u'\n'),
                          .timeout = 3min},
                         prove);
@@ -227,8 +228,9 @@ Step passwordScriptStep(Message title, const QString &path, const Password &pass
     const NewFile file{accepted.on, path, start + quoted(QString::fromUtf8(password.view())) + '\n',
                        u"700"_s};
     // Not verified by a checksum, which would expose the password in the audit log.
-    Step step = stepWithStateTests({.title = std::move(title), .timeout = 90s},
-                                   {{accepted.on, writeCommand(file)}}, {});
+    Step step = stepWithStateTests(
+        {.title = std::move(title), .copies = CopyEffects::none(), .timeout = 90s},
+        {{accepted.on, writeCommand(file)}}, {});
     step.info.preview += u'\n' + fileDiff(path, {}, start + "'***'\n");
     // One attempt only: a device locks the account after repeated failures.
     step.verify = [accepted](Shell &shell) { return awaitTests(shell, {accepted}, 0s); };
@@ -254,7 +256,9 @@ Step createDeviceStep(const SetupState &state, const NodeName &victim)
     // A node in standby can use a device, but does not start its monitor.
     const char *isReady = isSurveyedInStandby(state, peer) ? listsDeviceScript : canFenceScript;
     Step step = stepWithStateTests(
-        {.title = Message::tr("Create the fence device for %1", {victim.text()}), .timeout = 90s},
+        {.title = Message::tr("Create the fence device for %1", {victim.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 90s},
         {{peer, create}},
         {{peer, visibleScript(isReady, {victim.text(), fenceDeviceOf(victim)}),
           Message::tr("The fence device for %1 did not start. Check “crm_mon -1r” on %2.",
@@ -268,7 +272,8 @@ Step removeDeviceStep(const SetupSpec &spec, const NodeName &victim)
     const NodeName peer = spec.peerOf(victim).name;
     const QString id = fenceDeviceOf(victim);
     return stepWithStateTests(
-        {.title = Message::tr("Remove the fence device for %1", {victim.text()})},
+        {.title = Message::tr("Remove the fence device for %1", {victim.text()}),
+         .copies = CopyEffects::none()},
         {{peer, visibleScript(removeDeviceScript, {id, victim.text(), fencePasswordPath(victim)})}},
         {{peer,
           visibleScript(R"(! grep -F "id=\"$1\" class=" /var/lib/pacemaker/cib/cib.xml)", {id}),
@@ -278,7 +283,7 @@ Step removeDeviceStep(const SetupSpec &spec, const NodeName &victim)
 Step enableFencingStep(const NodeName &node)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Enable fencing")},
+        {.title = Message::tr("Enable fencing"), .copies = CopyEffects::none()},
         {{node, visibleScript("crm_attribute --name stonith-enabled --update true")}},
         {{node,
           visibleScript("crm_attribute --name stonith-enabled --query --quiet | grep -x true"),
@@ -302,6 +307,7 @@ std::vector<Step> fenceTestSteps(const SetupState &state, const NodeName &victim
     const QString record = fenceTestRecord(spec.node(victim));
     Step fence = stepWithStateTests(
         {.title = Message::tr("Fence %1 and wait for it to rejoin", {name}),
+         .copies = CopyEffects::resets(victim),
          .timeout = 15min,
          .pointOfNoReturn = true,
          .mayStopWatching = true,
@@ -310,7 +316,7 @@ std::vector<Step> fenceTestSteps(const SetupState &state, const NodeName &victim
         {{peer, commandLine({u"stonith_admin"_s, u"--reboot"_s, name, u"--timeout"_s, u"120"_s})}},
         rejoinTests(victim, state.of(victim).value("boot-id")));
     Step save = stepWithStateTests(
-        {.title = Message::tr("Record the test result in the CIB")},
+        {.title = Message::tr("Record the test result in the CIB"), .copies = CopyEffects::none()},
         {{peer, visibleScript(recordFenceTestScript, {name, record, testedMachinesRecord(state)})}},
         {{victim,
           visibleScript(

@@ -85,7 +85,8 @@ Step useCrmHandlerStep(const NodeName &node)
 {
     return withHostCheckVerification(
         stepWithStateTests(
-            {.title = Message::tr("Update the DRBD handlers on %1", {node.text()})},
+            {.title = Message::tr("Update the DRBD handlers on %1", {node.text()}),
+             .copies = CopyEffects::none()},
             {{node, visibleScript(useCrmHandlerScript, {crmHandlerPath.toString()})}}, {}),
         node, &HostSettings::outdatedFenceHandlers);
 }
@@ -93,7 +94,9 @@ Step useCrmHandlerStep(const NodeName &node)
 Step disableLibvirtGuestsStep(const NodeName &node)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Disable libvirt-guests on %1", {node.text()}), .timeout = 2min},
+        {.title = Message::tr("Disable libvirt-guests on %1", {node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 2min},
         {{node, visibleScript(disableLibvirtGuestsScript)}},
         {{node,
           visibleScript(

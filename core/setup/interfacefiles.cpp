@@ -169,6 +169,7 @@ std::vector<Step> InterfaceFiles::mergeSteps(StageReport &report) const
     const QStringList arguments{replicationLinkPath.toString(), m_name, address};
     steps.push_back(stepWithStateTests(
         {.title = Message::tr("Remove %1 from %2", {arguments.first(), m_node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 2min},
         {{m_node, visibleScript(dropOwnFileScript, arguments)}},
         {{m_node, visibleScript(isMergedScript, arguments),

@@ -126,7 +126,8 @@ std::vector<Step> monitorLoginSteps(const SetupState &state, const NodeName &mac
     if (!state.of(machine).hasProgram("sudo"))
         steps.push_back(installStep(machine, {{"sudo", "sudo"}}, state.of(machine)));
     steps.push_back(stepWithStateTests(
-        {.title = Message::tr("Create the account binome-monitor on %1", name)},
+        {.title = Message::tr("Create the account binome-monitor on %1", name),
+         .copies = CopyEffects::none()},
         {{machine,
           monitorLoginCommand(
               u"create"_s,
@@ -134,7 +135,8 @@ std::vector<Step> monitorLoginSteps(const SetupState &state, const NodeName &mac
         {{machine, commandLine({u"id"_s, u"binome-monitor"_s}),
           Message::tr("The account was not created.")}}));
     const Step activate = stepWithStateTests(
-        {.title = Message::tr("Check and load the SSH and sudo rules of %1", name)},
+        {.title = Message::tr("Check and load the SSH and sudo rules of %1", name),
+         .copies = CopyEffects::none()},
         {{machine,
           monitorLoginCommand(u"activate"_s, u"sshd -t && visudo -c && systemctl reload ssh"_s)}},
         {{machine, monitorLoginCommand(u"check"_s, u"sshd -T -C user=binome-monitor"_s),
@@ -202,6 +204,7 @@ void undoMonitorLogin(const StageRequest &request, ActionPlan &plan)
         plan.steps.push_back(stepWithStateTests(
             {.title = Message::tr("Delete the account binome-monitor and its files on %1",
                                   {machine.text()}),
+             .copies = CopyEffects::none(),
              .pointOfNoReturn = true},
             {{machine, monitorLoginCommand(u"remove"_s, u"userdel --force binome-monitor"_s)}},
             {{machine,

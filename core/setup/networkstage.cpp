@@ -189,8 +189,10 @@ Step testReplicationLinkStep(const SetupSpec &spec, const QList<SetupNode> &node
                       {from.replicationInterface, spec.peerOf(from.name).replicationAddress}),
         Message::tr("The nodes cannot reach each other on the replication link, so the addresses "
                     "were removed. Check the cable and the interface names.")};
-    Step step = stepWithStateTests(
-        {.title = Message::tr("Test the replication link"), .timeout = 60s}, commands, {ping});
+    Step step = stepWithStateTests({.title = Message::tr("Test the replication link"),
+                                    .copies = CopyEffects::none(),
+                                    .timeout = 60s},
+                                   commands, {ping});
     step.info.preview += u'\n' + previewOn(ping.on, ping.command);
     step.execute = [add = step.execute, ping, nodes](Shell &shell) -> Expected<void> {
         if (Expected<void> added = add(shell); !added)
@@ -253,7 +255,9 @@ void undoNetwork(const StageRequest &request, ActionPlan &plan)
         commands.append(
             {node.name, commandLine({u"rm"_s, u"-f"_s, replicationLinkPath.toString()})});
         plan.steps.push_back(stepWithStateTests(
-            {.title = Message::tr("Remove the address from %1", {node.name.text()})}, commands,
+            {.title = Message::tr("Remove the address from %1", {node.name.text()}),
+             .copies = CopyEffects::none()},
+            commands,
             {{node.name,
               visibleScript(R"(! test -e "$1" && ! ip -o address | grep -F " $2 ")",
                             {replicationLinkPath.toString(), addressWithPrefix(node)}),

@@ -288,7 +288,8 @@ std::vector<Step> allQuorumSteps(const SetupSpec &spec, CorosyncHome home)
         return {};
     std::vector<Step> steps = preparationSteps({spec}, spec.clusterName);
     steps.push_back(
-        stepWithStateTests({.title = Message::tr("Activate %1", {QStringLiteral("corosync.conf")})},
+        stepWithStateTests({.title = Message::tr("Activate %1", {QStringLiteral("corosync.conf")}),
+                            .copies = CopyEffects::none()},
                            replaceCorosyncConfCommands(spec, recipe->text, home), {}));
     steps.back().info.preview += u'\n' + fileDiff(corosyncConfPathIn(home), before, recipe->text);
     steps.push_back(enableQdeviceStep(spec, spec.nodeNames(), {}));

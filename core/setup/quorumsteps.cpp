@@ -100,7 +100,7 @@ Step qdeviceRollbackStep(const SetupSpec &spec, const QByteArray &conf, Corosync
         commands.append({node, visibleScript("systemctl disable --now corosync-qdevice")});
     commands << replaceCorosyncConfCommands(spec, conf, home);
     return stepWithStateTests(
-        {.timeout = 60s}, commands,
+        {.copies = CopyEffects::none(), .timeout = 60s}, commands,
         testsOnBothNodes(spec,
                          visibleScript("corosync-quorumtool -s | grep '^Expected votes: *2$'"),
                          Message::tr("The quorum server did not vote, and the previous "
@@ -138,6 +138,7 @@ Step startQnetdStep(const SetupSpec &spec)
     const NodeName &server = spec.quorumServer;
     return stepWithStateTests(
         {.title = Message::tr("Start corosync-qnetd on %1", {server.text()}),
+         .copies = CopyEffects::none(),
          .timeout = certificateToolTimeout},
         {{server, visibleScript(startQnetdScript)}},
         {{server, visibleScript("corosync-qnetd-tool -s"),
@@ -158,6 +159,7 @@ Step checkQnetdReachableStep(const SetupSpec &spec)
         preview << previewOn(node, connect);
     }
     return readOnlyStep({.title = Message::tr("Check that both nodes reach the quorum server"),
+                         .copies = CopyEffects::none(),
                          .preview = preview.join(u'\n')},
                         [tests](Shell &shell) { return awaitTests(shell, tests, 3s); });
 }
@@ -166,9 +168,10 @@ Step certificatesStep(const SetupSpec &spec, const QString &clusterName)
 {
     const Command move = visibleScript(moveDatabaseScript);
     const QList<CertificateTask> tasks = certificateTasks(spec, clusterName);
-    Step step
-        = stepWithStateTests({.title = Message::tr("Create the certificates"), .timeout = 30min},
-                             {{spec.nodes[0].name, move}, {spec.nodes[1].name, move}}, {});
+    Step step = stepWithStateTests({.title = Message::tr("Create the certificates"),
+                                    .copies = CopyEffects::none(),
+                                    .timeout = 30min},
+                                   {{spec.nodes[0].name, move}, {spec.nodes[1].name, move}}, {});
     for (const CertificateTask &task : tasks)
         step.info.preview += u'\n' + task.preview();
     step.execute = [moveAside = step.execute, tasks](Shell &shell) {
@@ -200,6 +203,7 @@ Step enableQdeviceStep(const SetupSpec &spec, const QList<NodeName> &nodes,
                     "corosync-qdevice” on each node."));
     Step step
         = stepWithStateTests({.title = Message::tr("Start corosync-qdevice and wait for its vote"),
+                              .copies = CopyEffects::none(),
                               .timeout = 15min,
                               .pointOfNoReturn = true},
                              commands, {});
@@ -227,20 +231,22 @@ Step enableQdeviceStep(const SetupSpec &spec, const QList<NodeName> &nodes,
 Step disableQdeviceStep(const SetupSpec &spec)
 {
     const Command stop = visibleScript("systemctl disable --now corosync-qdevice");
-    return stepWithStateTests(
-        {.title = Message::tr("Stop corosync-qdevice on both nodes"), .pointOfNoReturn = true},
-        {{spec.nodes[0].name, stop}, {spec.nodes[1].name, stop}},
-        testsOnBothNodes(spec, visibleScript("! pidof corosync-qdevice"),
-                         Message::tr("corosync-qdevice is still running.")));
+    return stepWithStateTests({.title = Message::tr("Stop corosync-qdevice on both nodes"),
+                               .copies = CopyEffects::none(),
+                               .pointOfNoReturn = true},
+                              {{spec.nodes[0].name, stop}, {spec.nodes[1].name, stop}},
+                              testsOnBothNodes(spec, visibleScript("! pidof corosync-qdevice"),
+                                               Message::tr("corosync-qdevice is still running.")));
 }
 
 Step leaveQuorumServerStep(const SetupSpec &spec)
 {
     const Command leave = visibleScript(leaveServerScript);
-    return stepWithStateTests(
-        {.title = Message::tr("Stop corosync-qdevice on both nodes"), .timeout = 2min},
-        {{spec.nodes[0].name, leave}, {spec.nodes[1].name, leave}},
-        testsOnBothNodes(spec, visibleScript("! pidof corosync-qdevice"),
-                         Message::tr("corosync-qdevice is still running.")));
+    return stepWithStateTests({.title = Message::tr("Stop corosync-qdevice on both nodes"),
+                               .copies = CopyEffects::none(),
+                               .timeout = 2min},
+                              {{spec.nodes[0].name, leave}, {spec.nodes[1].name, leave}},
+                              testsOnBothNodes(spec, visibleScript("! pidof corosync-qdevice"),
+                                               Message::tr("corosync-qdevice is still running.")));
 }
 } // namespace Core

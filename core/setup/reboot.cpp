@@ -106,6 +106,7 @@ Step recheckStagesStep(const SetupState &before, const NodeName &rebooted)
     const QString check = binomectlLine(u"setup"_s, {u"check"_s});
     return watchStep(
         {.title = Message::tr("Check the earlier stages again"),
+         .copies = CopyEffects::none(),
          .preview = check,
          .timeout = 30min,
          .mayStopWatching = true,

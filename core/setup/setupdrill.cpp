@@ -49,11 +49,13 @@ std::vector<Step> manualDrillSteps(const SetupSpec &spec, const char *statusComm
     const NodeName &victim = spec.nodes[0].name;
     const NodeName &survivor = spec.nodes[1].name;
     return {
-        stepWithStateTests({.title = Message::tr("Reset %1 without a shutdown", {victim.text()})},
+        stepWithStateTests({.title = Message::tr("Reset %1 without a shutdown", {victim.text()}),
+                            .copies = CopyEffects::resets(victim)},
                            {{victim, visibleScript("echo b >/proc/sysrq-trigger")}}, {}),
         stepWithStateTests(
             {.title = Message::tr("Wait for %1 to fence %2 and recover the HA guests",
-                                  {survivor.text(), victim.text()})},
+                                  {survivor.text(), victim.text()}),
+             .copies = CopyEffects::none()},
             {{survivor, visibleScript(statusCommand)}}, {})};
 }
 } // namespace Core

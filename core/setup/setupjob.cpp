@@ -128,9 +128,8 @@ ActionPlan reversedMigration(const ActionPlan &migration, const SetupSpec &spec)
     back.title = withNodesSwapped(migration.title, spec);
     back.confirmation = migration.confirmation;
     for (const Step &step : migration.steps) {
-        Step announced;
-        announced.info.title = withNodesSwapped(step.info.title, spec);
-        back.steps.push_back(announced);
+        back.steps.push_back({.info = {.title = withNodesSwapped(step.info.title, spec),
+                                       .copies = CopyEffects::none()}});
     }
     return back;
 }

@@ -75,6 +75,7 @@ QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package>
 StepInfo installationInfo(const Message &title, std::chrono::seconds timeout)
 {
     return {.title = title,
+            .copies = CopyEffects::none(),
             .timeout = timeout,
             .runsUnattended = true,
             .leftOnCancel
@@ -139,7 +140,8 @@ Command writeCommand(const NewFile &file)
 Step writeStep(const NewFile &file, const QByteArray &before)
 {
     const Command command = writeCommand(file);
-    Step step = fileStep({.title = Message::tr("Write %1 on %2", {file.path, file.on.text()})},
+    Step step = fileStep({.title = Message::tr("Write %1 on %2", {file.path, file.on.text()}),
+                          .copies = CopyEffects::none()},
                          command, {file.on, file.path, sha256Of(file.content)}, FileCheck::Once);
     step.info.preview
         = previewOn(file.on, command) + u'\n' + fileDiff(file.path, before, file.content);

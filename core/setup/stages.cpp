@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/stages.h"
 
+#include "core/action/safety/copyguard.h"
 #include "core/action/steps/steps.h"
 #include "core/model/health/jobs.h"
 #include "core/setup/hoststeps.h"
@@ -204,6 +205,7 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
         block(plan, "setup.nothing", Message::tr("There is nothing to undo."));
     if (!plan.steps.empty())
         completeSteps(stage, direction, request.state, plan);
+    guardCopies(plan, request.snapshot);
     describeStageJob(stage, direction, request, plan);
     if (plan.verb || plan.blocked())
         return plan;

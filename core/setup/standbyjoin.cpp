@@ -23,6 +23,7 @@ Step startPacemakerAloneStep(const NodeName &node)
 {
     return stepWithStateTests(
         {.title = Message::tr("Start Pacemaker on %1 first", {node.text()}),
+         .copies = CopyEffects::startsWaiting(node),
          .timeout = 5min,
          .starts = {.haGuests = true, .on = node}},
         {{node, visibleScript("systemctl enable --now pacemaker")}},
@@ -37,7 +38,8 @@ Step setStandbyFromPeerStep(const NodeName &peer, const NodeName &joining)
     const QStringList attribute{u"--node"_s,     name,        u"--name"_s, u"standby"_s,
                                 u"--lifetime"_s, u"forever"_s};
     return stepWithStateTests(
-        {.title = Message::tr("Put %1 in standby before it joins", {name})},
+        {.title = Message::tr("Put %1 in standby before it joins", {name}),
+         .copies = CopyEffects::none()},
         {{peer,
           commandLine(QStringList{u"crm_attribute"_s} + attribute
                       + QStringList{u"--update"_s, u"on"_s})},

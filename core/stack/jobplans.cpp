@@ -56,8 +56,9 @@ void addStoppedListRemoval(ActionPlan &plan, const Job &job, const ClusterSnapsh
         return status && status->awaitingClusterStart.isEmpty();
     };
     plan.steps.push_back(
-        commandStep(Message::tr("Remove the progress record from the nodes"), node,
-                    visibleScript(R"(rm -f "$BINOME_ROOT$1")", {job.file}),
+        commandStep({.title = Message::tr("Remove the progress record from the nodes"),
+                     .copies = CopyEffects::none()},
+                    node, visibleScript(R"(rm -f "$BINOME_ROOT$1")", {job.file}),
                     conditionFrom(isGone, Message::tr("%1 was not changed.", {job.file}))));
 }
 
@@ -93,8 +94,10 @@ void addRecordRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &s
             return jobs && !firstWith(jobs->records, &Job::file, file);
         });
     };
-    Step step = stepWithStateTests(
-        {.title = Message::tr("Remove the progress record from the nodes")}, commands, {});
+    Step step
+        = stepWithStateTests({.title = Message::tr("Remove the progress record from the nodes"),
+                              .copies = CopyEffects::none()},
+                             commands, {});
     step.verify = [gone = conditionFrom(isGone, Message::tr("%1 was not changed.", {job.file}))](
                       Shell &shell) { return awaitCondition(shell, gone); };
     plan.steps.push_back(step);

@@ -60,7 +60,8 @@ QString RunButtons::follow(ActionRecord *record)
     }
     const int step = m_record->step();
     const Core::ActionPlan &plan = m_record->plan();
-    const Core::StepInfo info = step >= 0 ? plan.steps[size_t(step)].info : Core::StepInfo();
+    const Core::StepInfo info = step >= 0 ? plan.steps[size_t(step)].info
+                                          : Core::StepInfo{.copies = Core::CopyEffects::none()};
     const bool hasRecall = !info.abortCommand.isEmpty() || m_record->recallable();
     m_recall->setVisible(hasRecall);
     m_recall->setEnabled(m_record->recallable());

@@ -144,7 +144,7 @@ Planner planOf(const std::function<Expected<void>(Shell &)> &execute,
     plan.title = message("a step");
     plan.touches = {node1};
     plan.confirmation = {ConfirmationKind::OneClick, {}, false};
-    Step step;
+    Step step{.info = {.copies = CopyEffects::none()}};
     step.info.title = message("a step");
     step.info.timeout = longest;
     step.execute = execute;

@@ -52,7 +52,7 @@ ActionPlan planOf(const Step &step)
 
 Step drbdadm(const QStringList &words, DrbdConnection wanted)
 {
-    Step step;
+    Step step{.info = {.copies = CopyEffects::none()}};
     step.info.title = message("drbdadm");
     step.info.preview = u"drbdadm "_s + words.join(u' ');
     step.execute = [words](Shell &shell) {
@@ -117,7 +117,7 @@ void TstLabAction::nodeDeathDuringAnActionIsReported()
     OpenLab lab;
     QVERIFY2(lab.up(), lab.lastOutput().constData());
     QVERIFY(lab.settled());
-    Step step;
+    Step step{.info = {.copies = CopyEffects::none()}};
     step.info.title = message("wait");
     step.info.preview = u"sleep 100"_s;
     step.info.pointOfNoReturn = true;

@@ -45,7 +45,7 @@ public:
 
 inline Core::Step step(const char *title, const char *preview, bool noReturn = false)
 {
-    Core::Step made;
+    Core::Step made{.info = {.copies = Core::CopyEffects::none()}};
     made.info.title = Core::message(title);
     made.info.preview = QString::fromLatin1(preview);
     made.info.pointOfNoReturn = noReturn;

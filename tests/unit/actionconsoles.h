@@ -64,7 +64,7 @@ struct Console {
         plan.title = message("do it");
         plan.touches = {node1};
         plan.confirmation.kind = ConfirmationKind::OneClick;
-        Step one;
+        Step one{.info = {.copies = CopyEffects::none()}};
         one.info.preview = u"true"_s;
         one.execute = [this](Shell &shell) {
             executed = true;

@@ -45,7 +45,7 @@ inline Expected<void> doneBy(const Expected<CommandOutput> &output)
 inline Step step(const QString &preview, std::function<Expected<void>(Shell &)> execute,
                  std::function<Expected<void>(Shell &)> verify = ok)
 {
-    Step one;
+    Step one{.info = {.copies = CopyEffects::none()}};
     one.info.title = message("a step");
     one.info.preview = preview;
     one.execute = std::move(execute);

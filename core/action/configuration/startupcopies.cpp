@@ -66,7 +66,8 @@ std::vector<Step> saveStartupCopySteps(const ActivationRequest &request,
         if (!commands.isEmpty())
             steps.push_back(requireReply(stepWithStateTests(
                 {.title = Message::tr("Record the settings that %1 keeps until it restarts",
-                                      {daemon.name})},
+                                      {daemon.name}),
+                 .copies = CopyEffects::none()},
                 commands, {})));
     }
     return steps;

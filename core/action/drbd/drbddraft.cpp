@@ -19,11 +19,11 @@ bool DrbdDraft::has(const ResourceName &volume) const
     });
 }
 
-void DrbdDraft::addDrbdadmStep(const char *title, const char *drbdVerb, Condition condition,
-                               const ResourceName &what)
+void DrbdDraft::addDrbdadmStep(const char *title, const char *drbdVerb, const CopyEffects &copies,
+                               Condition condition, const ResourceName &what)
 {
     add(commandStep(
-        message(title, {node().text()}), node(),
+        {.title = message(title, {node().text()}), .copies = copies}, node(),
         drbdadm(syntax(), QString::fromLatin1(drbdVerb), what.isEmpty() ? name() : what),
         std::move(condition)));
 }

@@ -28,8 +28,8 @@ struct DrbdDraft : PlanDraft {
     void noteSlowdown();
     // Adds a step that runs "drbdadm VERB RESOURCE" on the local side; %1 in the title is the node.
     // An empty `what` means the whole resource.
-    void addDrbdadmStep(const char *title, const char *drbdVerb, Condition condition,
-                        const ResourceName &what = {});
+    void addDrbdadmStep(const char *title, const char *drbdVerb, const CopyEffects &copies,
+                        Condition condition, const ResourceName &what = {});
     void blockAsNoOp(const QString &state); // the requested state is already reached
     void blockForMissingConfig(const NodeName &on);
     // Blocks the plan if both sides are Primary or the roles are unknown (rule 14).

@@ -52,7 +52,7 @@ Step dryAdjustStep(const DrbdDraft &draft, const NodeName &on)
     const Command dryRunCommand{QStringLiteral("drbdadm"),
                                 {QStringLiteral("--dry-run"), QStringLiteral("adjust"),
                                  withoutVolume(draft.name()).text()}};
-    const StepInfo info{Message::tr("Preview the changes on %1", {on.text()}),
+    const StepInfo info{Message::tr("Preview the changes on %1", {on.text()}), CopyEffects::none(),
                         previewOf(dryRunCommand)};
     return readOnlyStep(info, [on, dryRunCommand](Shell &shell) -> Expected<void> {
         const Expected<CommandOutput> output = runChecked(shell, on, dryRunCommand);
@@ -77,6 +77,7 @@ void planAttach(DrbdDraft &draft)
         Message::tr("Blocks changed while the disk was detached will be resynced from the peer"));
     draft.addDrbdadmStep(
         QT_TRANSLATE_NOOP("Core", "Attach the disk on %1"), "attach",
+        CopyEffects::reconnects({.volumes = {draft.name().text()}}),
         volumeCondition(draft.node(), draft.name(), Message::tr("disk attached"),
                         [](const DrbdResource &side) { return isDiskAttached(side.disk); }));
 }
@@ -94,7 +95,7 @@ void planDetach(DrbdDraft &draft)
                "rule 16");
     draft.requireTypedName(draft.name().text());
     draft.addDrbdadmStep(
-        QT_TRANSLATE_NOOP("Core", "Detach the disk on %1"), "detach",
+        QT_TRANSLATE_NOOP("Core", "Detach the disk on %1"), "detach", CopyEffects::none(),
         volumeCondition(draft.node(), draft.name(), message("%1", {word(DiskState::Diskless)}),
                         [](const DrbdResource &side) { return side.disk == DiskState::Diskless; }));
 }
@@ -116,6 +117,7 @@ void planAdjust(DrbdDraft &draft)
         draft.add(dryAdjustStep(draft, draft.node()));
     }
     draft.addDrbdadmStep(QT_TRANSLATE_NOOP("Core", "Adjust on %1"), "adjust",
+                         CopyEffects::reconnects({.volumes = {draft.name().text()}}),
                          connectingCondition(draft.node(), draft.name()));
 }
 } // namespace Core

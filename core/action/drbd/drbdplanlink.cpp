@@ -144,6 +144,7 @@ void planConnect(DrbdDraft &draft)
     if (apart && apart->kind == DisconnectCause::Unknown && policyDiscards(draft))
         draft.requireTypedName(draft.name().text());
     draft.addDrbdadmStep(QT_TRANSLATE_NOOP("Core", "Connect on %1"), "connect",
+                         CopyEffects::reconnects({.volumes = {draft.name().text()}}),
                          connectingCondition(draft.node(), draft.name()), draft.link());
 }
 
@@ -152,15 +153,20 @@ void planDisconnect(DrbdDraft &draft)
     const DrbdConnection now = draft.pair.local.connection();
     if (now == DrbdConnection::StandAlone || now == DrbdConnection::Unconfigured)
         draft.blockAsNoOp(word(now));
-    draft.blockIfBothPrimary("drbd.bothprimary");
+    // A side that only waits for its peer replicates nothing, and may be kept from connecting.
+    const bool isWaiting = now == DrbdConnection::WFConnection;
+    if (!isWaiting)
+        draft.blockIfBothPrimary("drbd.bothprimary");
     if (isSyncing(now))
         draft.warn("drbd.resync",
                    Message::tr("The resync will be interrupted. The target copy will remain "
                                "Inconsistent and unusable"));
-    checkStaleRestart(draft);
+    if (!isWaiting)
+        checkStaleRestart(draft);
     warnOfClearedBitmap(draft);
     draft.requireTypedName(draft.name().text());
     draft.addDrbdadmStep(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",
-                         standAloneCondition(draft.node(), draft.name()), draft.link());
+                         CopyEffects::none(), standAloneCondition(draft.node(), draft.name()),
+                         draft.link());
 }
 } // namespace Core

@@ -75,8 +75,9 @@ Step rateStep(const DrbdDraft &draft, const DrbdSide &side, const std::optional<
 {
     const bool restores = draft.verb.rate.bytesPerSecond <= 0;
     Step step = commandStep(
-        restores ? Message::tr("Restore the configured rate on %1", {side.node.text()})
-                 : Message::tr("Set the rate on %1", {side.node.text()}),
+        {.title = restores ? Message::tr("Restore the configured rate on %1", {side.node.text()})
+                           : Message::tr("Set the rate on %1", {side.node.text()}),
+         .copies = CopyEffects::none()},
         side.node, restores ? restoreRateCommand(draft, side) : rateCommand(draft, side));
     step.verify
         = [node = side.node, show = showCommand(side, draft.name(), draft.pair.minor),

@@ -3,7 +3,6 @@
 #include "core/action/drbd/drbdplanrole.h"
 
 #include "core/action/steps/guestplan.h"
-#include "core/model/health/policyoutcome.h"
 #include "core/model/health/replication.h"
 #include "core/model/prediction/clusterkind.h"
 
@@ -70,14 +69,6 @@ void checkDualPrimary(DrbdDraft &draft)
     }
 }
 
-bool peerHasNewerData(const DrbdDraft &draft)
-{
-    return std::ranges::any_of(
-        replicationOf(draft.snapshot), [&draft](const ReplicationView &view) {
-            return draft.has(view.name) && view.copies.isOlderOn(draft.node());
-        });
-}
-
 // Without a connection a second writer would go unnoticed.
 void checkUnconnectedPromotion(DrbdDraft &draft)
 {
@@ -95,12 +86,6 @@ void checkUnconnectedPromotion(DrbdDraft &draft)
                                        "a split brain. Connect it first",
                                        {draft.name().text(), draft.peer().text()}),
                            "rule 14");
-    if (peerHasNewerData(draft))
-        return draft.block(
-            "drbd.stale",
-            Message::tr("The copy on %1 is newer. Connect first, or the copies will diverge",
-                        {draft.peer().text()}),
-            "rule 13");
     draft.warn("drbd.alone",
                Message::tr("The resource is disconnected. Writes on this node are not replicated, "
                            "and the copies diverge if %1 also becomes Primary",
@@ -158,27 +143,6 @@ void checkResourceVolumes(DrbdDraft &draft)
                     "rule 17");
 }
 
-// The after-sb policy may discard a Secondary's writes as soon as the sides connect.
-void checkDiscardPolicy(DrbdDraft &draft)
-{
-    const Bytes unsynced = outOfSync(draft.pair.volumes).value_or(Bytes());
-    const PolicySide demoted{.node = draft.node(), .role = Role::Secondary, .hasChanges = true};
-    const PolicySide peer{.node = draft.peer(),
-                          .role = draft.pair.peerRole() == Role::Secondary ? Role::Secondary
-                                                                           : Role::Primary};
-    QString option;
-    for (const SplitPolicy &policy : knownPolicies(draft.snapshot, draft.name()))
-        option = option.isEmpty() ? optionThatDiscards(policy, demoted, peer) : option;
-    if (isLocalSideConnected(draft) || unsynced.value == 0 || option.isEmpty())
-        return;
-    draft.warn("drbd.discards",
-               Message::tr("%1 has %2 of changes not replicated to %3. Once %1 is Secondary, DRBD "
-                           "may discard these changes on reconnection (%4).",
-                           {draft.node().text(), unsynced, draft.peer().text(), option}),
-               "rule 15");
-    draft.requireTypedName(draft.node().text());
-}
-
 void checkInvalidatedSide(DrbdDraft &draft)
 {
     if (draft.pair.local.role() == Role::Primary)
@@ -224,7 +188,9 @@ Step invalidateStep(const DrbdDraft &draft)
     const NodeName &peer = draft.peer();
     const ResourceName &resource = draft.name();
     Step step = commandStep(
-        Message::tr("Invalidate the copy on %1", {node.text()}), node,
+        {.title = Message::tr("Invalidate the copy on %1", {node.text()}),
+         .copies = CopyEffects::erases(node, {.volumes = {resource.text()}})},
+        node,
         // If the source is named, DRBD 9 discards nothing when that peer has just disconnected.
         drbdadm(draft.syntax(), QStringLiteral("invalidate"),
                 withPeerSuffix(draft.pair.local, resource)),
@@ -256,6 +222,7 @@ void planPrimary(DrbdDraft &draft)
     else if (draft.pair.peerRole() == Role::Primary)
         checkDualPrimary(draft);
     draft.addDrbdadmStep(QT_TRANSLATE_NOOP("Core", "Promote to Primary on %1"), "primary",
+                         CopyEffects::promotes(draft.name().text(), draft.node()),
                          drbdRoleCondition(draft.node(), draft.name(), Role::Primary));
 }
 
@@ -267,8 +234,8 @@ void planSecondary(DrbdDraft &draft)
     reportPromotion(draft);
     checkRunningGuests(draft);
     checkResourceVolumes(draft);
-    checkDiscardPolicy(draft);
     draft.addDrbdadmStep(QT_TRANSLATE_NOOP("Core", "Demote to Secondary on %1"), "secondary",
+                         CopyEffects::demotes(draft.name().text(), draft.node()),
                          drbdRoleCondition(draft.node(), draft.name(), Role::Secondary));
 }
 

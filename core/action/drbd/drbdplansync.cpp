@@ -166,6 +166,7 @@ Step verifyResultStep(const DrbdDraft &draft)
     const VerifyHistory before = verifyHistory(draft.snapshot, draft.name(), draft.pair.minor);
     return watchStep(
         {.title = Message::tr("Wait for the verification result"),
+         .copies = CopyEffects::none(),
          .preview = draft.pair.statusCommandLine(),
          .timeout = verificationTimeout,
          .mayStopWatching = true},
@@ -223,10 +224,12 @@ Step reconnectStep(const DrbdDraft &draft)
     const NodeName &victim = draft.node();
     const NodeName &kept = draft.peer();
     const ResourceName &resource = draft.name();
-    Step step = commandStep(
-        Message::tr("Reconnect and overwrite the differing blocks on %1", {victim.text()}), victim,
-        drbdadm(draft.syntax(), QStringLiteral("connect"), resource),
-        bothConnectedCondition(victim, kept, resource));
+    Step step
+        = commandStep({.title = Message::tr("Reconnect and overwrite the differing blocks on %1",
+                                            {victim.text()}),
+                       .copies = CopyEffects::erases(victim, {.volumes = {draft.name().text()}})},
+                      victim, drbdadm(draft.syntax(), QStringLiteral("connect"), resource),
+                      bothConnectedCondition(victim, kept, resource));
     step.info.pointOfNoReturn = true;
     // Checked right before reconnecting: the side to be overwritten must still be the planned one.
     return onlyIf(both(drbdRoleCondition(victim, resource, Role::Secondary),
@@ -268,7 +271,7 @@ void planPauseOrResume(DrbdDraft &draft)
     for (const ResourceName &item : pendingVolumes)
         draft.addDrbdadmStep(pauses ? QT_TRANSLATE_NOOP("Core", "Pause on %1")
                                     : QT_TRANSLATE_NOOP("Core", "Resume on %1"),
-                             pauses ? "pause-sync" : "resume-sync",
+                             pauses ? "pause-sync" : "resume-sync", CopyEffects::none(),
                              syncPausedCondition(draft.node(), item, pauses),
                              connectionNameOf(draft.pair.local, item));
 }
@@ -284,7 +287,8 @@ void planVerify(DrbdDraft &draft)
                            "both disks in full, which slows down guests"),
                "rule 14");
     draft.addDrbdadmStep(QT_TRANSLATE_NOOP("Core", "Start the verification on %1"), "verify",
-                         verifyingCondition(draft.node(), draft.name()), draft.link());
+                         CopyEffects::none(), verifyingCondition(draft.node(), draft.name()),
+                         draft.link());
     draft.add(verifyResultStep(draft));
 }
 
@@ -301,7 +305,7 @@ void planRepair(DrbdDraft &draft)
     reportLastVerification(draft);
     draft.requireTypedName(draft.node().text());
     draft.addDrbdadmStep(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",
-                         standAloneCondition(draft.node(), draft.name()));
+                         CopyEffects::none(), standAloneCondition(draft.node(), draft.name()));
     draft.add(reconnectStep(draft));
     draft.add(syncStep(Message::tr("Wait until both copies are in sync"), draft.pair));
 }

@@ -106,6 +106,7 @@ StepProgress progressOf(const SyncProgress &sync)
 Step syncStep(Message title, const DrbdPair &pair, const SyncGuard &guard)
 {
     return watchStep({.title = std::move(title),
+                      .copies = CopyEffects::none(),
                       .preview = pair.statusCommandLine(),
                       .timeout = drbdResyncTimeout,
                       .mayStopWatching = true},

@@ -25,14 +25,15 @@ QString guestToolName(const GuestDraft &draft)
     return draft.isContainer() ? kindOf(draft.snapshot).containerTool() : QStringLiteral("qm");
 }
 
-Step qmStep(const GuestDraft &draft, const char *title, const QStringList &args,
-            std::chrono::seconds time, Condition condition)
+Step qmStep(const GuestDraft &draft, const char *title, const CopyEffects &copies,
+            const QStringList &args, std::chrono::seconds time, Condition condition)
 {
     const Command command{.program = guestToolName(draft),
                           .arguments
                           = QStringList{args[0], QString::number(draft.guest.id)} + args.mid(1),
                           .timeout = time};
     return taskStep({.title = message(title, {draft.name(), draft.node().text()}),
+                     .copies = copies,
                      .timeout = time,
                      .pointOfNoReturn = true},
                     {draft.node(), draft.guest.id, command, peerOf(draft.snapshot, draft.node())},
@@ -68,7 +69,8 @@ void planStart(GuestDraft &draft)
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     checkStart(draft, draft.node());
     addPowerOffChecks(draft);
-    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Start %1 on %2"), {QStringLiteral("start")},
+    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Start %1 on %2"),
+                     CopyEffects::starts({draft.guest.id}, draft.node()), {QStringLiteral("start")},
                      qmStartTimeout, guestRunsOnCondition(draft.guest.id, {draft.node()})));
 }
 
@@ -78,7 +80,7 @@ void planShutdown(GuestDraft &draft)
     checkNotManaged(draft);
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
     draft.requireTypedGuestId();
-    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Shut down %1 on %2"),
+    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Shut down %1 on %2"), CopyEffects::none(),
                      {QStringLiteral("shutdown")}, qmShutdownTimeout,
                      guestRunsOnCondition(draft.guest.id, {})));
 }
@@ -105,8 +107,9 @@ void planStop(GuestDraft &draft)
                     QT_TRANSLATE_NOOP("Core",
                                       "%1 will be powered off immediately and any unwritten data "
                                       "will be lost. Use Shut down if the guest still responds"));
-    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Force stop %1 on %2"), stopArguments(draft),
-                     qmStopTimeout, guestRunsOnCondition(draft.guest.id, {})));
+    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Force stop %1 on %2"), CopyEffects::none(),
+                     stopArguments(draft), qmStopTimeout,
+                     guestRunsOnCondition(draft.guest.id, {})));
 }
 
 void planReset(GuestDraft &draft)
@@ -122,7 +125,7 @@ void planReset(GuestDraft &draft)
         QT_TRANSLATE_NOOP("Core",
                           "%1 will be reset immediately and any unwritten data will be lost"));
     draft.add(requireReply(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Reset %1 on %2"),
-                                  {QStringLiteral("reset")}, qmStopTimeout,
+                                  CopyEffects::none(), {QStringLiteral("reset")}, qmStopTimeout,
                                   guestRunsOnCondition(draft.guest.id, {draft.node()}))));
 }
 

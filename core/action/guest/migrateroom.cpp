@@ -233,7 +233,7 @@ Step capacityCheckStep(const QList<Move> &moves)
     return readOnlyStep(
         {Message::tr("Check locks, devices and CPU on %1, and free memory on %2",
                      {moves.constFirst().source.text(), moves.constFirst().target.text()}),
-         lines.join(u'\n'), qmConfigTimeout},
+         CopyEffects::none(), lines.join(u'\n'), qmConfigTimeout},
         [moves](Shell &shell) { return queryTargetCapacity(shell, moves); });
 }
 } // namespace Core

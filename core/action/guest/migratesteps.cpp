@@ -171,6 +171,7 @@ Step migrationStep(const Move &move)
     const Command command = migrationCommand(move);
     StepInfo info{.title = Message::tr("Migrate %1 from %2 to %3",
                                        {move.name, move.source.text(), move.target.text()}),
+                  .copies = CopyEffects::starts({move.vmid}, move.target),
                   .preview = previewOf(command),
                   .timeout = std::chrono::duration_cast<std::chrono::seconds>(command.timeout),
                   .pointOfNoReturn = true,

@@ -55,6 +55,7 @@ Step findGuestsStep(const TestPtr &test)
 {
     const StepInfo info{Message::tr("Find the guests of %1 and test access from this computer",
                                     {test->verb.node.text()}),
+                        CopyEffects::none(),
                         QStringLiteral("grep ^net /etc/pve/qemu-server/*.conf\ncat /proc/net/arp")};
     return readOnlyStep(info, [test](Shell &shell) -> Expected<void> {
         const Expected<CommandOutput> output
@@ -97,6 +98,7 @@ Step networkRestoreTimerStep(const TestPtr &test)
     return {
         {Message::tr("Schedule the network of %1 to be restored after %2",
                      {test->verb.node.text(), std::chrono::milliseconds(lasts)}),
+         CopyEffects::none(),
          QStringLiteral("sleep %1; ip link set %2 up")
              .arg(lasts.count())
              .arg(test->network.interface)},
@@ -268,7 +270,7 @@ Step failoverStep(const TestPtr &test, std::chrono::milliseconds fencingTimeout)
 {
     return watchStep({Message::tr("Wait for %1 to fence %2 and recover the HA guests",
                                   {test->survivor.text(), test->verb.node.text()}),
-                      test->method.statusCommand,
+                      CopyEffects::none(), test->method.statusCommand,
                       failoverTimeout + std::chrono::floor<std::chrono::minutes>(fencingTimeout)},
                      [test](Shell &shell) {
                          const Expected<void> seen = followFailover(shell, *test);

@@ -35,8 +35,9 @@ std::vector<Step> beginGuestShutdownSteps(const QList<GuestView> &guests)
     for (auto it = idsByNode.cbegin(); it != idsByNode.cend(); ++it) {
         const Message title = Message::tr("Ask the guests of %1 that are not under HA to shut down",
                                           {it.key().text()});
-        steps.push_back(requireReply(commandStep({.title = title, .pointOfNoReturn = true},
-                                                 it.key(), detachedShutdownCommand(*it))));
+        steps.push_back(requireReply(
+            commandStep({.title = title, .copies = CopyEffects::none(), .pointOfNoReturn = true},
+                        it.key(), detachedShutdownCommand(*it))));
     }
     return steps;
 }

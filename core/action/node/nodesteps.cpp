@@ -28,6 +28,7 @@ Step haltStep(const BmcRoute &route)
 {
     Step step = commandStep(
         {.title = Message::tr("Shut down %1 and wait for power-off", {route.of.text()}),
+         .copies = CopyEffects::evacuates(route.of),
          .timeout = haltTimeout,
          .pointOfNoReturn = true,
          .mayStopWatching = true},
@@ -51,6 +52,7 @@ Step haltWithoutBmcStep(const NodeName &node, const NodeName &peer)
     }
     return commandStep(
         {.title = Message::tr("Shut down %1 and wait until it stops responding", {node.text()}),
+         .copies = CopyEffects::evacuates(node),
          .timeout = haltTimeout,
          .pointOfNoReturn = true,
          .mayStopWatching = true},
@@ -67,6 +69,7 @@ Step rebootStep(const NodeName &node)
     };
     Step step = commandStep(
         {.title = Message::tr("Reboot %1 from the operating system", {node.text()}),
+         .copies = CopyEffects::restarts(node),
          .timeout = haltTimeout,
          .pointOfNoReturn = true,
          .mayStopWatching = true},

@@ -83,6 +83,7 @@ Step stepOnEachNode(Message title, const QList<NodeName> &nodes, const Command &
         return result;
     };
     return {{.title = std::move(title),
+             .copies = CopyEffects::none(),
              .preview = previewOf(shown),
              .timeout = 1min,
              .pointOfNoReturn = true,
@@ -254,6 +255,7 @@ ActionPlan planImmediateShutdown(const ClusterSnapshot &snapshot, const QList<No
         return Expected<void>();
     };
     plan.steps.push_back({{.title = Message::tr("Shut down %1", {listOf(nodes, &NodeName::text)}),
+                           .copies = CopyEffects::none(),
                            .preview = previewOf(shutdownTimerCommand(0s, deadline.offDelay)),
                            .timeout = deadline.offDelay + 1min,
                            .pointOfNoReturn = true,

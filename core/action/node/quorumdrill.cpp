@@ -87,6 +87,7 @@ Step disconnectQuorumServerStep(const QuorumCut &method, const Verb &verb, const
     };
     return {
         {.title = Message::tr("Disconnect both nodes from the quorum server, and watch the guests"),
+         .copies = CopyEffects::none(),
          .preview = previewOf(cut),
          .timeout = method.longest,
          .pointOfNoReturn = true},
@@ -97,6 +98,7 @@ Step disconnectQuorumServerStep(const QuorumCut &method, const Verb &verb, const
 Step quorumRestoreStep(const Command &restore)
 {
     return {{.title = Message::tr("Reconnect the quorum server"),
+             .copies = CopyEffects::none(),
              .preview = previewOf(restore),
              .timeout = 2min,
              .isRecoveryStep = true},
@@ -108,6 +110,7 @@ Step quorumRestoreStep(const Command &restore)
 Step quorumResultStep(const SharedDrill &drill)
 {
     return watchStep({.title = Message::tr("Compare the result with the prediction"),
+                      .copies = CopyEffects::none(),
                       .preview = u"binomectl status"_s},
                      [drill](Shell &shell) {
                          drill->value().record(*shell.freshSnapshot(), shell.clock().now());

@@ -9,6 +9,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/health/volumecopies.h"
 #include "core/model/prediction/clusterkind.h"
 
 namespace Core
@@ -28,24 +29,27 @@ struct RestoreDraft : NodeDraft {
     bool hasRejoined() const { return stack.hasRejoined(node(), snapshot); }
 };
 
+// DRBD resyncs each resource from the node that has its newer data, which may be the returning one.
 void checkSurvivorData(RestoreDraft &draft)
 {
     for (const ReplicationView &view : replicationOf(draft.snapshot)) {
-        const auto side = view.sides.constFind(draft.peer);
-        const QList<Argument> names{draft.peer.text(), view.name.text()};
-        if (side == view.sides.cend() || side->disk != DiskState::UpToDate
-            || !freshFact(draft.snapshot, draft.peer, &Machine::drbd)
-            || view.copies.isOlderOn(draft.peer))
-            draft.block("restore.source",
-                        Message::tr("%1 has no proven good copy of %2, so it cannot be the source. "
-                                    "See the Replication page",
-                                    names));
-        else if (view.copies.order == CopyOrder::Diverged && draft.isNodeReachable())
+        if (view.copies.order == CopyOrder::Diverged && draft.isNodeReachable())
             draft.block("restore.diverged",
                         Message::tr("Both nodes may have written to %1. Repair it on the "
                                     "Replication page first",
                                     {view.name.text()}));
     }
+}
+
+QList<GuestView> guestsWaitingFor(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const QList<VolumeCopies> copies = copiesOf(snapshot);
+    QList<GuestView> guests = guestsOf(snapshot);
+    guests.removeIf([&](const GuestView &guest) {
+        const QList<AwaitedCopy> awaited = awaitedCopiesOf(guest, copies);
+        return !shouldRun(guest) || !firstWith(awaited, &AwaitedCopy::holder, node);
+    });
+    return guests;
 }
 
 void checkSurvivor(RestoreDraft &draft)
@@ -177,7 +181,15 @@ void addRestorationSteps(RestoreDraft &draft)
     const bool hasRejoined = draft.hasRejoined();
     draft.expect(draft.isMember() ? NodeChange::ServesAgain : NodeChange::Joins);
     draft.plan.changes.dataUnpredicted = true;
-    const bool isHeld = addHold(draft);
+    // A hold would keep these guests down for as long as the replication link is.
+    const QList<GuestView> waiting = guestsWaitingFor(draft.node(), draft.snapshot);
+    if (!waiting.isEmpty())
+        draft.note("restore.awaited",
+                   Message::tr("These guests start once %1 is back with their data: %2",
+                               {draft.node().text(), namesOf(waiting)}));
+    expectStart(draft.plan, waiting, {});
+    const bool isHeld
+        = waiting.isEmpty() ? addHold(draft) : draft.holdOn(draft.node()) != NodeHold::None;
     if (draft.stack.replicas)
         draft.stack.replicas->addPause(draft);
     if (!draft.isNodeReachable())

@@ -48,7 +48,8 @@ Message copyObstacle(const RestoreStack &stack, const NodeName &node,
                                    {view.name.text(), side.text()});
         }
     }
-    return lostDiskObstacle(stack, node, snapshot);
+    const Message lost = lostDiskObstacle(stack, node, snapshot);
+    return lost.isEmpty() ? lostDiskObstacle(stack, peerOf(snapshot, node), snapshot) : lost;
 }
 
 std::optional<SyncProgress> longestResync(const ClusterSnapshot &snapshot)
@@ -188,6 +189,7 @@ Step awaitSameSystemStep(const NodeName &node)
     };
     return watchStep(
         {.title = Message::tr("Wait for %1, and check that it has the same system", {node.text()}),
+         .copies = CopyEffects::none(),
          .preview = u"ssh "_s + node.text(),
          .timeout = bootTimeout,
          .mayStopWatching = true},
@@ -200,6 +202,7 @@ Step restoreMembershipStep(const RestoreStack &stack, const NodeName &node)
         [&stack, node](const ClusterSnapshot &now) { return stack.hasRejoined(node, now); },
         Message::tr("%1 has not joined the cluster yet", {node.text()}));
     return {{.title = Message::tr("Rejoin %1 to the cluster", {node.text()}),
+             .copies = CopyEffects::returns(node) + CopyEffects::startsWaiting(node),
              .preview = stack.rejoinPreview,
              .timeout = 2 * bootTimeout,
              .mayStopWatching = true,
@@ -211,6 +214,7 @@ Step restoreMembershipStep(const RestoreStack &stack, const NodeName &node)
 Step awaitCopyStep(const RestoreStack &stack, const NodeName &node)
 {
     return watchStep({.title = Message::tr("Copy the data to %1", {node.text()}),
+                      .copies = CopyEffects::none(),
                       .preview = u"drbdadm dstate all"_s,
                       .timeout = 72h,
                       .mayStopWatching = true},
@@ -225,6 +229,7 @@ Step checkFitnessStep(const NodeHolding &holding, const NodeName &node)
     };
     return watchStep(
         {.title = Message::tr("Check the fencing and the storage of %1", {node.text()}),
+         .copies = CopyEffects::none(),
          .preview = holding.fitnessPreview,
          .timeout = 5min,
          .mayStopWatching = true},
@@ -237,6 +242,7 @@ Step admissionStep(const NodeHolding &holding, const NodeName &node)
         return holding.planAdmission({VerbKind::RestoreNode, node}, now);
     };
     return selfVerifyingStep({.title = Message::tr("Allow guests on %1", {node.text()}),
+                              .copies = CopyEffects::startsWaiting(node),
                               .preview = holding.admissionPreview,
                               .timeout = 15min},
                              [admit](Shell &shell) { return runWithoutOutage(shell, admit); });
@@ -247,6 +253,7 @@ Step moveBackStep(const RestoreStack &stack, const GuestView &guest, const NodeN
     return selfVerifyingStep(
         {.title = Message::tr("Migrate %1 back to %2, if it can move live",
                               {guestName(guest), node.text()}),
+         .copies = CopyEffects::none(),
          .preview = u"binomectl guest CLUSTER migrate %1 %2"_s.arg(
              shortGuestName(guest.id, guest.name), node.text()),
          .timeout = 2h,

@@ -80,6 +80,7 @@ Step awaitReplicationStep(const NodeName &rejoined, const NodeName &survivor)
     return watchStep(
         {.title
          = Message::tr("Wait for the copies of %1 to reconnect and resync", {rejoined.text()}),
+         .copies = CopyEffects::none(),
          .preview = QStringLiteral("cat /proc/drbd"),
          .timeout = replicationConnectTimeout,
          .mayStopWatching = true,

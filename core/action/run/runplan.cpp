@@ -46,7 +46,7 @@ void recoverFrom(const Outcome &outcome, const FreshPlan &fresh, Environment &en
     if (outcome.step >= 0 && outcome.kind != OutcomeKind::Cancelled) {
         const Step &failed = fresh.plan.steps[size_t(outcome.step)];
         const bool mayAct = failed.recover && !cancellation.isMonitoringStopped()
-            && environment.confirmLease(-1, {});
+            && environment.confirmLease(-1, {.copies = CopyEffects::none()});
         const auto shell = environment.openShell(
             {outcome.step, actionRecoveryTimeout, cancellation.watchToken()});
         if (const auto state

@@ -5,6 +5,7 @@
 #include "core/action/run/actionwarnings.h"
 #include "core/action/run/stepshell.h"
 #include "core/action/run/stepthread.h"
+#include "core/action/safety/copyguard.h"
 #include "core/action/safety/startguard.h"
 
 namespace Core
@@ -151,7 +152,10 @@ StepShell StepLoop::openShell(int index, bool onlyWatches, const LetNext &letNex
 std::optional<Outcome> StepLoop::runStep(int index, const LetNext &letNext)
 {
     const auto guard = m_environment.openShell({index, planningTimeout, m_cancellation.token()});
-    if (const Expected<void> safe = checkGuestStarts(*guard, stepAt(index).info); !safe)
+    const StepInfo &info = stepAt(index).info;
+    const Expected<void> safe
+        = checkGuestStarts(*guard, info).and_then([&] { return checkCopies(*guard, info); });
+    if (!safe)
         return Outcome{m_cancellation.cancelled() ? OutcomeKind::Cancelled : OutcomeKind::Failed,
                        index, safe.error()};
     if (std::optional<Outcome> ended = execute(index, letNext))

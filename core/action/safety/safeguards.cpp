@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/safety/safeguards.h"
 
+#include "core/action/safety/copyguard.h"
 #include "core/action/safety/defaultsafestates.h"
 #include "core/action/safety/startguard.h"
 #include "core/action/steps/steps.h"
@@ -106,6 +107,7 @@ ActionPlan withSafeguards(ActionPlan plan, const ClusterSnapshot &snapshot)
     addDefaultSafeStates(plan, snapshot);
     confirmStoppedServices(plan, snapshot);
     warnOfFailedRejoin(plan, snapshot);
+    guardCopies(plan, snapshot);
     return withCompletion(std::move(plan), [snapshot](const ActionPlan &completed) {
         return withSafeguards(completed, snapshot);
     });

@@ -37,6 +37,7 @@ Step compareVolumeGroupsStep(const Repair &repair)
                         {repair.victimNode().text(), repair.keptNode().text()}));
     };
     return watchStep({.title = Message::tr("Compare the volume groups on both nodes"),
+                      .copies = CopyEffects::none(),
                       .preview = previewOf(listGroupsCommand(repair.use.groups)),
                       .timeout = 2 * lvmTimeout},
                      compare);
@@ -70,6 +71,7 @@ Step reconnectTiebreakerStep(const Repair &repair, const DrbdSide &side, const N
     const QString link = repair.resource().text() + u':' + witness.text();
     return commandStep(
         {.title = Message::tr("Reconnect %1 to %2", {side.node.text(), witness.text()}),
+         .copies = CopyEffects::none(),
          .effect = {.kind = EffectKind::Connect, .object = link}},
         side.node, drbdadm(*side.syntax, u"connect"_s, ResourceName(link)),
         volumeCondition(side.node, repair.resource(),

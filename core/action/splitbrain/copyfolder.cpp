@@ -182,6 +182,7 @@ Step checkFolderStep(const FolderNeed &need, const std::function<Bytes()> &moreR
         previews << previewOf(fileAbsentTestCommand(file));
     return readOnlyStep(
         {.title = Message::tr("Check the folder %1 on %2", {need.folder, need.node.text()}),
+         .copies = CopyEffects::none(),
          .preview = previews.join(u'\n'),
          .timeout = std::chrono::minutes(2)},
         [need, moreRoom](Shell &shell) {

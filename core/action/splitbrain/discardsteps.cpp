@@ -145,13 +145,15 @@ Step outdateStep(const Repair &repair)
     const DrbdSide &victim = repair.pair.local;
     return onlyIf(
         readyToDiscardCondition(repair),
-        commandStep({.title = Message::tr("Mark %1 as Outdated on %2",
-                                          {repair.resource().text(), victim.node.text()}),
-                     .timeout = stateTimeout,
-                     .pointOfNoReturn = true,
-                     .effect = {.kind = EffectKind::Outdate, .object = repair.resource().text()}},
-                    victim.node, drbdadm(*victim.syntax, u"outdate"_s, repair.resource()),
-                    victimDiskAtMostCondition(repair, DiskState::Outdated)));
+        commandStep(
+            {.title = Message::tr("Mark %1 as Outdated on %2",
+                                  {repair.resource().text(), victim.node.text()}),
+             .copies = CopyEffects::erases(victim.node, {.volumes = {repair.resource().text()}}),
+             .timeout = stateTimeout,
+             .pointOfNoReturn = true,
+             .effect = {.kind = EffectKind::Outdate, .object = repair.resource().text()}},
+            victim.node, drbdadm(*victim.syntax, u"outdate"_s, repair.resource()),
+            victimDiskAtMostCondition(repair, DiskState::Outdated)));
 }
 
 // The saved copies are valid for one split brain only. After a second one, the victim holds unsaved
@@ -189,13 +191,15 @@ Step invalidateStep(const Repair &repair)
     const DrbdSide &victim = repair.pair.local;
     return onlyIf(
         readyToDiscardCondition(repair),
-        commandStep({.title = Message::tr("Invalidate %1 on %2",
-                                          {repair.resource().text(), victim.node.text()}),
-                     .timeout = stateTimeout,
-                     .pointOfNoReturn = true,
-                     .effect = {.kind = EffectKind::Discard, .object = repair.resource().text()}},
-                    victim.node, drbdadm(*victim.syntax, u"invalidate"_s, repair.resource()),
-                    victimDiskAtMostCondition(repair, DiskState::Inconsistent)));
+        commandStep(
+            {.title
+             = Message::tr("Invalidate %1 on %2", {repair.resource().text(), victim.node.text()}),
+             .copies = CopyEffects::erases(victim.node, {.volumes = {repair.resource().text()}}),
+             .timeout = stateTimeout,
+             .pointOfNoReturn = true,
+             .effect = {.kind = EffectKind::Discard, .object = repair.resource().text()}},
+            victim.node, drbdadm(*victim.syntax, u"invalidate"_s, repair.resource()),
+            victimDiskAtMostCondition(repair, DiskState::Inconsistent)));
 }
 
 // The kept side's connection state may have changed since planning: it may have refused its peer,
@@ -208,6 +212,7 @@ Step connectKeptSideStep(const Repair &repair)
     Step step
         = commandStep({.title = Message::tr("Connect %1 on %2 if it is StandAlone",
                                             {repair.resource().text(), kept.node.text()}),
+                       .copies = CopyEffects::reconnects({.volumes = {repair.resource().text()}}),
                        .timeout = stateTimeout,
                        .effect = {.kind = EffectKind::Connect, .object = repair.resource().text()}},
                       kept.node, connect, connectingCondition(kept.node, repair.resource()));
@@ -282,6 +287,7 @@ Step discardStep(const Repair &repair)
     return {
         .info
         = {.title = Message::tr("Connect %1 and discard its changes", {victim.node.text()}),
+           .copies = CopyEffects::erases(victim.node, {.volumes = {repair.resource().text()}}),
            .preview = (policyMatters ? previewOf(keptSideShowCommand(repair)) + u'\n' : QString())
                + previewOf(connect),
            .timeout = 2 * handshakeTimeout,
@@ -324,8 +330,9 @@ std::optional<Step> testLinkStep(const Repair &repair, const ClusterSnapshot &sn
         return std::nullopt;
     const Command ping{u"ping"_s, {u"-c"_s, u"1"_s, u"-W"_s, u"3"_s, name->address}};
     const Command neighbour{u"ip"_s, {u"neigh"_s, u"show"_s, name->address}};
-    return readOnlyStep({Message::tr("Test the replication link"), previewOf(ping)},
-                        [=](Shell &shell) { return testLink(shell, repair, ping, neighbour); });
+    return readOnlyStep(
+        {Message::tr("Test the replication link"), CopyEffects::none(), previewOf(ping)},
+        [=](Shell &shell) { return testLink(shell, repair, ping, neighbour); });
 }
 
 std::vector<Step> discardSteps(const Repair &repair)

@@ -53,9 +53,12 @@ Step guestStep(Message title, const SplitGuest &guest, const NodeName &on, Comma
 {
     command.timeout = repairGuestTimeout;
     // NodeTask::witness is left empty, because the other node may itself be disconnected.
-    return taskStep(
-        {.title = std::move(title), .timeout = repairGuestTimeout}, {on, guest.id, command, {}},
-        [=](const ClusterSnapshot &now) { return checkGuestRunState(now, guest, on, runs); });
+    return taskStep({.title = std::move(title),
+                     .copies = runs ? CopyEffects::starts({guest.id}, on) : CopyEffects::none(),
+                     .timeout = repairGuestTimeout},
+                    {on, guest.id, command, {}}, [=](const ClusterSnapshot &now) {
+                        return checkGuestRunState(now, guest, on, runs);
+                    });
 }
 
 Step serviceStep(Message title, const SplitGuest &guest, const NodeName &on, const HaTool &tool,
@@ -63,8 +66,8 @@ Step serviceStep(Message title, const SplitGuest &guest, const NodeName &on, con
 {
     const bool runs = order == ServiceCommand::Enable;
     return haToolStep(
-        std::move(title), on, tool,
-        tool.command(order, guest.id, runs ? on : NodeName(), repairGuestTimeout),
+        std::move(title), runs ? CopyEffects::starts({guest.id}, on) : CopyEffects::none(), on,
+        tool, tool.command(order, guest.id, runs ? on : NodeName(), repairGuestTimeout),
         [=](const ClusterSnapshot &now) { return checkGuestRunState(now, guest, on, runs); });
 }
 

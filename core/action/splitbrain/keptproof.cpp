@@ -301,6 +301,7 @@ Step checksumKeptSideStep(const Repair &repair)
         : QStringList{checksumPreview(u"DISK"_s)};
     return readOnlyStep({.title = Message::tr("Compute checksums of inactive data on %1",
                                               {repair.keptNode().text()}),
+                         .copies = CopyEffects::none(),
                          .preview = previews.join(u'\n'),
                          .timeout = copyTimeout},
                         [repair](Shell &shell) { return checksumKeptSideBefore(shell, repair); });
@@ -313,6 +314,7 @@ Step verifyKeptSideStep(const Repair &repair)
     Step step = watchStep(
         {.title
          = Message::tr("Verify that the data on %1 is unchanged", {repair.keptNode().text()}),
+         .copies = CopyEffects::none(),
          .preview = previewOf(generationsCommand(repair.resource())) + u'\n'
              + checksumPreview(usesVolumeChecksums(repair) ? u"GROUP/VOLUME"_s : u"DISK"_s),
          .timeout = copyTimeout},

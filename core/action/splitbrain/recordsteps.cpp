@@ -109,6 +109,7 @@ Step recordStep(Message title, const QList<NodeName> &nodes, const QList<SharedR
     };
     // After a lost reply, the previous revision could be mistaken for the new one.
     return requireReply({.info = {.title = std::move(title),
+                                  .copies = CopyEffects::none(),
                                   .preview = previews.join(u'\n'),
                                   .timeout = recordTimeout,
                                   .effect = {.kind = EffectKind::Record,

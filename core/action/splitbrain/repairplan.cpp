@@ -246,6 +246,9 @@ void addDiscard(ActionPlan &plan, const Repair &repair, std::vector<Step> prepar
     append(plan.steps, discardSteps(repair));
     append(plan.steps, closingSteps(repair, RepairStage::Discarding));
     declareSafeState(plan.steps, repairFinishedState(*repair.record));
+    // The user types the name of the discarded node, beside the list of what is saved and lost.
+    for (Step &step : plan.steps)
+        step.info.acceptedLosses = {{repair.resource().text(), repair.victimNode()}};
 }
 
 ActionPlan planNewRepair(const RepairRequest &request, const SplitBrain &brain,

@@ -168,6 +168,7 @@ Expected<void> confirmReplicated(Shell &shell, const Restore &restore)
 Step checkVolumesUnusedStep(const Restore &restore, const SharedRestoreProgress &found)
 {
     return readOnlyStep({.title = Message::tr("Check that the volumes are not in use"),
+                         .copies = CopyEffects::none(),
                          .preview = previewOf(listVolumesCommand(restore.groups)) + u'\n'
                              + previewOf(listGroupsCommand(restore.groups)),
                          .timeout = 4 * lvmTimeout},
@@ -196,6 +197,7 @@ Step verifyCopyStep(const Restore &restore, const SavedVolume &saved,
         return {};
     };
     return readOnlyStep({.title = Message::tr("Verify the copy %1", {saved.file}),
+                         .copies = CopyEffects::none(),
                          .preview = previewOf(checksumCommand(file)),
                          .timeout = copyTimeout},
                         verify);
@@ -217,6 +219,7 @@ Step verifyPeerStep(const Restore &restore, const SharedRestoreProgress &found)
     return withEffect(
         {.kind = EffectKind::Check, .node = restore.peer},
         watchStep({.title = Message::tr("Verify the restored data on %1", {restore.peer.text()}),
+                   .copies = CopyEffects::none(),
                    .preview = previews.join(u'\n'),
                    .timeout = copyTimeout},
                   verify));

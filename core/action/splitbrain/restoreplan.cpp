@@ -239,6 +239,7 @@ Step missingReplicaStep(const Restore &restore)
     const QList<Argument> nodes{restore.node().text(), restore.peer.text()};
     return watchStep(
         {.title = Message::tr("Report that %1 lacks the restored data", {restore.peer.text()}),
+         .copies = CopyEffects::none(),
          .safeState = {Message::tr("the saved copy stays listed until you drop it")}},
         [nodes](Shell &) -> Expected<void> {
             return conditionNotMetError(

@@ -155,6 +155,7 @@ Step saveReplacedStep(const Restore &restore, const SavedVolume &saved, const QS
     };
     return {.info
             = {.title = Message::tr("Save the current %1 to %2", {saved.path, file}),
+               .copies = CopyEffects::none(),
                .preview = previewOf(activateCommand(saved.path)) + u'\n' + copyPreview(planned)
                    + u'\n' + previewOf(deactivateCommand(saved.path)),
                .timeout = copyTimeout,
@@ -217,6 +218,7 @@ Step resizeStep(const Restore &restore, const SavedVolume &saved,
     return {.info
             = {.title = Message::tr("Create or extend %1 if it is smaller than %2",
                                     {saved.path, saved.size}),
+               .copies = CopyEffects::none(),
                .preview = previewOf(createVolumeCommand(saved.path, saved.size, restore.guest()))
                    + u'\n' + previewOf(extendVolumeCommand(saved.path, saved.size)),
                .timeout = 3 * lvmTimeout,
@@ -271,6 +273,7 @@ Step writeStep(const Restore &restore, const SavedVolume &saved, const SharedRes
     };
     return {.info
             = {.title = Message::tr("Write %1 to %2", {saved.file, saved.path}),
+               .copies = CopyEffects::none(),
                .preview = previewOf(activateCommand(saved.path)) + u'\n' + copyPreview(job) + u'\n'
                    + previewOf(deactivateCommand(saved.path)),
                .timeout = copyTimeout,

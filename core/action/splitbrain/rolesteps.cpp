@@ -13,6 +13,7 @@ Step disconnectStep(const DrbdSide &side, const ResourceName &resource)
 {
     return commandStep(
         {.title = Message::tr("Disconnect %1 on %2", {resource.text(), side.node.text()}),
+         .copies = CopyEffects::none(),
          .effect = {.kind = EffectKind::Disconnect, .object = resource.text()}},
         side.node, drbdadm(*side.syntax, u"disconnect"_s, connectionNameOf(side, resource)),
         standAloneCondition(side.node, resource));
@@ -22,6 +23,7 @@ Step promoteStep(const DrbdSide &side, const ResourceName &resource)
 {
     return commandStep(
         {.title = Message::tr("Make %1 Primary on %2", {resource.text(), side.node.text()}),
+         .copies = CopyEffects::none(),
          .effect = {.kind = EffectKind::Promote, .object = resource.text()}},
         side.node, drbdadm(*side.syntax, u"primary"_s, resource),
         drbdRoleCondition(side.node, resource, Role::Primary));
@@ -31,6 +33,7 @@ Step demoteStep(const DrbdSide &side, const ResourceName &resource)
 {
     return commandStep(
         {.title = Message::tr("Make %1 Secondary on %2", {resource.text(), side.node.text()}),
+         .copies = CopyEffects::none(),
          .effect = {.kind = EffectKind::Demote, .object = resource.text()}},
         side.node, drbdadm(*side.syntax, u"secondary"_s, resource),
         drbdRoleCondition(side.node, resource, Role::Secondary));
@@ -42,6 +45,7 @@ Step deactivateGroupStep(const NodeName &node, const QString &group)
     command.timeout = lvmTimeout;
     Step step = commandStep(
         {.title = Message::tr("Deactivate the volumes of %1 on %2", {group, node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = lvmTimeout,
          .effect = {.kind = EffectKind::Deactivate, .object = group}},
         node, command);
@@ -62,6 +66,7 @@ Step scanStep(const NodeName &node)
     Command command{u"vgscan"_s, {}};
     command.timeout = lvmTimeout;
     return commandStep({.title = Message::tr("Rescan the volume groups on %1", {node.text()}),
+                        .copies = CopyEffects::none(),
                         .timeout = lvmTimeout,
                         .effect = {.kind = EffectKind::Check}},
                        node, command);

@@ -56,6 +56,7 @@ Step findDiskStep(const Repair &repair, const SplitVolume &disk, const SharedPro
     };
     return readOnlyStep(
         {.title = Message::tr("Find the backing disk of %1 on %2", {disk.name, node.text()}),
+         .copies = CopyEffects::none(),
          .preview = previewOf(showCommand(repair.pair.local, repair.resource(), minorOf(disk)))
              + u'\n' + previewOf(diskSizeCommand(u"/dev/DISK"_s))},
         find);
@@ -99,6 +100,7 @@ Step checkVolumesStep(const Repair &repair, VolumeUse use)
     };
     return readOnlyStep(
         {.title = Message::tr("Check the volumes on %1", {repair.victimNode().text()}),
+         .copies = CopyEffects::none(),
          .preview = previewOf(listVolumesCommand(repair.use.groups)),
          .timeout = lvmTimeout},
         check);
@@ -158,6 +160,7 @@ Step recordWriteCounterStep(const Repair &repair, const SharedProgress &progress
     };
     return readOnlyStep(
         {.title = Message::tr("Read the write counter on %1", {repair.victimNode().text()}),
+         .copies = CopyEffects::none(),
          .preview = repair.pair.statusCommandLine(),
          .timeout = lvmTimeout},
         [note](Shell &shell) { return confirmCondition(shell, note); });
@@ -185,6 +188,7 @@ Step copyStep(const Repair &repair, const SplitVolume &volume, const SharedProgr
     };
     return {.info
             = {.title = Message::tr("Save %1 to %2", {path, planned.to}),
+               .copies = CopyEffects::none(),
                .preview = copyPreview(planned),
                .timeout = copyTimeout,
                .effect = {EffectKind::SaveCopy, node, volume.guests.value(0), path, planned.to}},
@@ -243,6 +247,7 @@ void addCopies(std::vector<Step> &steps, const Repair &repair, const SharedProgr
         };
         if (!repair.victim.whole)
             add(commandStep({.title = Message::tr("Activate %1", {volume.path()}),
+                             .copies = CopyEffects::none(),
                              .timeout = lvmTimeout,
                              .effect = {.kind = EffectKind::Activate, .object = volume.path()}},
                             repair.victimNode(), activateCommand(volume.path())));

@@ -109,6 +109,7 @@ Step conditionStep(Message title, const char *preview, std::chrono::seconds time
                    Condition condition)
 {
     return watchStep({.title = std::move(title),
+                      .copies = CopyEffects::none(),
                       .preview = QString::fromLatin1(preview),
                       .timeout = time,
                       .mayStopWatching = true},

@@ -3,14 +3,10 @@
 #include "core/action/steps/olddatacheck.h"
 
 #include "core/action/steps/guestplan.h"
-#include "core/action/steps/serviceorder.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/resourceuse.h"
-#include "core/model/health/divergence.h"
-#include "core/model/health/policyoutcome.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/savedcopies.h"
-#include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
 
@@ -19,187 +15,65 @@ namespace Core
 namespace
 {
 constexpr const char *rule = "rule 13";
-// The time from a dead node's last report until the peer's DRBD notices the loss: up to 11 s, plus
-// the clock difference.
-constexpr qint64 lossDetectionSeconds = 60;
 
-// The data available to a guest on the node where it starts.
-enum class DataAvailability : quint8 {
-    Everything,
+enum class StartObstacle : quint8 {
+    None,
     OverNetwork, // missing blocks are read from the peer
-    Older, // the other side has newer data
-    Banned, // older, and a constraint of DRBD's fence-peer handler prevents the start
-    PerhapsOlder, // unknown whether the other side has newer data
+    Banned, // a constraint of DRBD's fence-peer handler prevents the start
     NoCopy, // DRBD refuses access
 };
 
-struct Side {
-    NodeName node;
-    std::optional<DrbdResource> state; // as last reported
-    bool fresh = false;
-
-    bool connected() const
-    {
-        return state && !state->peers.isEmpty()
-            && isConnected(state->peers.constFirst().connection);
-    }
-    DiskState disk() const { return state ? state->disk : DiskState::DUnknown; }
-    DiskState peerDisk() const
-    {
-        return connected() ? state->peers.constFirst().disk : DiskState::DUnknown;
-    }
-    // Bytes written to this side only, or nullopt if unknown.
-    std::optional<Bytes> exclusiveWriteSize() const
-    {
-        return state && !connected() ? state->counters.outOfSync : std::nullopt;
-    }
-};
-
-Side sideOn(const NodeName &node, const ReplicationView &view, const ClusterSnapshot &snapshot)
+DiskState freshDiskOn(const NodeName &node, const ReplicationView &view,
+                      const ClusterSnapshot &snapshot)
 {
-    const auto side = view.sides.constFind(node);
-    const Machine machine = snapshot.machines.value(node);
-    return {node, side == view.sides.cend() ? std::nullopt : std::optional(*side),
-            freshFact(machine, machine.drbd) != nullptr};
+    return view.sides.contains(node) && freshFact(snapshot, node, &Machine::drbd)
+        ? view.sides.value(node).disk
+        : DiskState::DUnknown;
 }
 
-// Whether the node last reported being connected, and its peer lost the connection at the same time
-// as this console did. Until then, every write reached both sides.
-bool failedWhileConnected(const NodeName &node, const ReplicationView &view,
-                          const ClusterSnapshot &snapshot)
+StartObstacle startObstacleOn(const NodeName &node, const ReplicationView &view,
+                              const ClusterSnapshot &snapshot)
 {
-    const Machine machine = snapshot.machines.value(node);
-    const auto side = view.sides.constFind(node);
-    if (isMachineReachable(machine) || !machine.contact.since || side == view.sides.cend()
-        || side->disk != DiskState::UpToDate || side->peers.isEmpty()
-        || side->peers.constFirst().disk != DiskState::UpToDate
-        || side->peers.constFirst().connection != DrbdConnection::Connected)
-        return false;
-    const QList<Apart> all = disconnectedResources(snapshot);
-    return std::ranges::any_of(all, [&](const Apart &apart) {
-        return apart.volume == view.name && apart.since.isValid()
-            && std::abs(machine.contact.since->secsTo(apart.since)) <= lossDetectionSeconds;
-    });
+    const DiskState disk = freshDiskOn(node, view, snapshot);
+    const DrbdPeer peer = view.sides.value(node).peers.value(0);
+    const bool readsFromPeer = disk != DiskState::DUnknown && isConnected(peer.connection)
+        && peer.disk == DiskState::UpToDate;
+    if (disk != DiskState::UpToDate && !readsFromPeer)
+        return StartObstacle::NoCopy;
+    if (view.copies.isBannedOn(node))
+        return StartObstacle::Banned;
+    return disk == DiskState::UpToDate ? StartObstacle::None : StartObstacle::OverNetwork;
 }
 
-// Neither copy is newer as a whole, but a guest writes only to its own disks.
-DataAvailability availableDataWhileDisconnected(const GuestView &guest, const Side &here,
-                                                const Side &there)
+void reportStartObstacle(ActionPlan &plan, StartObstacle obstacle, const QString &guests,
+                         const NodeName &node, const ReplicationView &view,
+                         const ClusterSnapshot &snapshot)
 {
-    if (there.disk() != DiskState::Unknown && there.disk() < DiskState::DUnknown)
-        return DataAvailability::Everything; // the other copy is unusable
-    // The guest writes to the other copy until it stops.
-    const bool runsThere = !guest.hosts.isEmpty() && !guest.hosts.contains(here.node);
-    const bool newerThere = runsThere || there.exclusiveWriteSize().value_or(Bytes()).value > 0;
-    const bool newerHere = here.exclusiveWriteSize().value_or(Bytes()).value > 0;
-    if (!runsThere && guest.home == here.node && (newerHere || !newerThere))
-        return DataAvailability::Everything; // the guest last wrote to its disks here
-    if (newerThere)
-        return DataAvailability::Older;
-    return there.fresh && there.exclusiveWriteSize() ? DataAvailability::Everything
-                                                     : DataAvailability::PerhapsOlder;
-}
-
-DataAvailability availableDataFor(const GuestView &guest, const Side &here, const Side &there,
-                                  const CopyComparison &copies)
-{
-    const bool together = here.connected() && (there.connected() || !there.fresh);
-    if (!here.fresh
-        || (here.disk() != DiskState::UpToDate && here.peerDisk() != DiskState::UpToDate))
-        return DataAvailability::NoCopy;
-    if (copies.isBannedOn(here.node))
-        return DataAvailability::Banned;
-    if (here.disk() != DiskState::UpToDate)
-        return DataAvailability::OverNetwork;
-    if (together || copies.isNewerOn(here.node))
-        return DataAvailability::Everything;
-    if (copies.isOlderOn(here.node))
-        return DataAvailability::Older;
-    return availableDataWhileDisconnected(guest, here, there);
-}
-
-// Returns the time at which the sides disconnected, as in "data of 2013-10-22 02:14". Includes the
-// date, as it may be days ago.
-Argument dataAgeText(const ReplicationView &view, const ClusterSnapshot &snapshot)
-{
-    for (const Apart &apart : disconnectedResources(snapshot)) {
-        if (apart.volume == view.name && apart.since.isValid())
-            return MessageList{Message::tr(
-                "data from %1",
-                {apart.since.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm"))})};
-    }
-    return MessageList{Message::tr("the existing data")};
-}
-
-struct Start {
-    const ReplicationView &view;
-    const Side here;
-    const Side there;
-};
-
-// Reports the objection to starting on the local copy, for all guests with the same result.
-void reportDataAvailability(ActionPlan &plan, DataAvailability found, const QStringList &guests,
-                            const Start &start, const ClusterSnapshot &snapshot)
-{
-    const QString names = guests.join(QStringLiteral(", "));
-    const QString resource = start.view.name.text();
-    const QString here = start.here.node.text();
-    const QString there = start.there.node.text();
-    const auto addCopyFinding
-        = [&](Severity severity, const char *id, const char *text, const QList<Argument> &args) {
-              addFinding(plan, severity, id, message(text, args), rule, start.view.evidence);
-          };
-    switch (found) {
-    case DataAvailability::Everything:
+    const QString resource = view.name.text();
+    const QString here = node.text();
+    const QString there = peerOf(snapshot, node).text();
+    switch (obstacle) {
+    case StartObstacle::None:
         return;
-    case DataAvailability::OverNetwork:
-        return addCopyFinding(
-            Severity::Warning, "copy.incomplete",
-            QT_TRANSLATE_NOOP("Core",
-                              "%1 will access the only remaining copy over the network. If "
-                              "%2 or the replication link fails, its guests stop"),
-            {here, there});
-    case DataAvailability::NoCopy:
-        return addCopyFinding(
-            Severity::Blocker, "copy.none",
-            QT_TRANSLATE_NOOP("Core", "No valid copy of %1 on %2 (%3): %4 would not start there"),
-            {resource, here, word(start.here.fresh ? start.here.disk() : DiskState::DUnknown),
-             names});
-    case DataAvailability::Banned:
-        return addCopyFinding(
-            Severity::Error, "copy.banned",
-            QT_TRANSLATE_NOOP(
-                "Core",
-                "%1 cannot start on %2 until %3 has resynced. The current data is only on %4"),
-            {names, here, resource, there});
-    case DataAvailability::PerhapsOlder:
-        return addCopyFinding(
-            Severity::Warning, "copy.unheard",
-            QT_TRANSLATE_NOOP("Core",
-                              "%1 would start on %2 with %3. %4 may have written to %5 since then"),
-            {names, here, dataAgeText(start.view, snapshot), there, resource});
-    case DataAvailability::Older:
-        break;
+    case StartObstacle::OverNetwork:
+        return warn(plan, "copy.incomplete",
+                    Message::tr("%1 will access the only remaining copy over the network. If "
+                                "%2 or the replication link fails, its guests stop",
+                                {here, there}),
+                    rule, view.evidence);
+    case StartObstacle::NoCopy:
+        return block(plan, "copy.none",
+                     Message::tr("No valid copy of %1 on %2 (%3): %4 would not start there",
+                                 {resource, here, word(freshDiskOn(node, view, snapshot)), guests}),
+                     rule, view.evidence);
+    case StartObstacle::Banned:
+        return addFinding(
+            plan, Severity::Error, "copy.banned",
+            Message::tr(
+                "%1 cannot start on %2 until %3 has resynced. The current data is only on %4",
+                {guests, here, resource, there}),
+            rule, view.evidence);
     }
-    const bool isOtherReachable = isMachineReachable(snapshot.machines.value(start.there.node));
-    addCopyFinding(
-        isOtherReachable ? Severity::Blocker : Severity::Error, "copy.older",
-        isOtherReachable
-            ? QT_TRANSLATE_NOOP("Core",
-                                "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
-                                "missing. Connect %5 first")
-            : QT_TRANSLATE_NOOP("Core",
-                                "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
-                                "missing. If %4 rejoins, only one of the two copies can be kept"),
-        {names, here, dataAgeText(start.view, snapshot), there, resource});
-}
-
-// Whether HA would restart the guest elsewhere if its node is lost.
-bool wouldRestartOnPeer(const GuestView &guest, const NodeName &node)
-{
-    return guest.service && guest.service->owner == node
-        && guest.service->state != ServiceState::Disabled
-        && guest.service->state != ServiceState::Failed;
 }
 
 void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
@@ -257,11 +131,31 @@ Message copyOrderText(const ReplicationView &view, const NodeName &leaving)
                        names);
 }
 
-// A Primary can still write, so it counts as having changes.
-PolicySide policySideOf(const Side &side, Role role)
+// For guests whose disks are unknown. If their node is Primary, it probably is so for one of them.
+void reportUnplacedGuests(ActionPlan &plan, StartObstacle obstacle, const QList<GuestView> &guests,
+                          const NodeName &node, const ReplicationView &view,
+                          const ClusterSnapshot &snapshot)
 {
-    const bool isPrimary = side.state && side.state->role == Role::Primary;
-    return {side.node, role, isPrimary || side.exclusiveWriteSize().value_or(Bytes()).value > 0};
+    const NodeName peer = peerOf(snapshot, node);
+    const auto runsOnPeer = [&peer](const GuestView &guest) { return guest.hosts.contains(peer); };
+    const bool inUse = obstacle != StartObstacle::OverNetwork
+        && std::ranges::any_of(guests, runsOnPeer) && freshFact(snapshot, peer, &Machine::drbd)
+        && view.sides.value(peer).role == Role::Primary;
+    if (view.copies.isBannedOn(node))
+        addFinding(plan, inUse ? Severity::Error : Severity::Warning, "copy.place",
+                   copyOrderText(view, peer), rule, view.evidence);
+    else if (inUse)
+        addFinding(
+            plan, Severity::Error, "copy.place",
+            Message::tr("%2 is in use on %3, and changes are not replicated to %4. If %1 is "
+                        "stored on %2, it would start on %4 with outdated data or fail to start",
+                        {namesOf(guests), view.name.text(), peer.text(), node.text()}),
+            rule, view.evidence);
+    else
+        warn(plan, "copy.place",
+             Message::tr("%1 may be stored on %2, which is not in sync",
+                         {namesOf(guests), view.name.text()}),
+             rule, view.evidence);
 }
 } // namespace
 
@@ -270,48 +164,22 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
 {
     checkSavedCopiesOf(plan, guests, snapshot);
     for (const ReplicationView &view : replicationOf(snapshot)) {
-        const Start start{view, sideOn(node, view, snapshot),
-                          sideOn(peerOf(snapshot, node), view, snapshot)};
-        const bool isCurrent = start.here.fresh && start.here.disk() == DiskState::UpToDate
-            && failedWhileConnected(start.there.node, view, snapshot);
+        const StartObstacle obstacle = startObstacleOn(node, view, snapshot);
+        if (obstacle == StartObstacle::None)
+            continue;
         const ResourceUse use = resourceUseOf(snapshot, view.name, view.minor);
-        QMap<DataAvailability, QStringList> found;
-        QStringList unplaced;
-        // The other node uses data that is missing here, probably for one of these guests.
-        bool inUse = false;
+        QList<GuestView> stored;
+        QList<GuestView> unplaced;
         for (const GuestView &guest : guests) {
-            const DataAvailability availability = isCurrent
-                ? DataAvailability::Everything
-                : availableDataFor(guest, start.here, start.there, view.copies);
             if (use.guests.contains(guest.id))
-                found[availability] << guestName(guest);
-            else if (!use.guestsKnown && availability != DataAvailability::Everything)
-                unplaced << guestName(guest);
-            inUse = inUse
-                || ((availability == DataAvailability::Older
-                     || availability == DataAvailability::Banned
-                     || availability == DataAvailability::NoCopy)
-                    && guest.hosts.contains(start.there.node) && start.there.fresh
-                    && start.there.state && start.there.state->role == Role::Primary);
+                stored << guest;
+            else if (!use.guestsKnown)
+                unplaced << guest;
         }
-        for (auto entry = found.cbegin(); entry != found.cend(); ++entry)
-            reportDataAvailability(plan, entry.key(), entry.value(), start, snapshot);
-        if (!unplaced.isEmpty() && view.copies.isBannedOn(node))
-            addFinding(plan, inUse ? Severity::Error : Severity::Warning, "copy.place",
-                       copyOrderText(view, start.there.node), rule, view.evidence);
-        else if (!unplaced.isEmpty() && inUse)
-            addFinding(plan, Severity::Error, "copy.place",
-                       Message::tr(
-                           "%2 is in use on %3, and changes are not replicated to %4. If %1 is "
-                           "stored on %2, it would start on %4 with outdated data or fail to start",
-                           {unplaced.join(QStringLiteral(", ")), view.name.text(),
-                            start.there.node.text(), node.text()}),
-                       rule, view.evidence);
-        else if (!unplaced.isEmpty())
-            warn(plan, "copy.place",
-                 Message::tr("%1 may be stored on %2, which is not in sync",
-                             {unplaced.join(QStringLiteral(", ")), view.name.text()}),
-                 rule, view.evidence);
+        if (!stored.isEmpty())
+            reportStartObstacle(plan, obstacle, namesOf(stored), node, view, snapshot);
+        if (!unplaced.isEmpty())
+            reportUnplacedGuests(plan, obstacle, unplaced, node, view, snapshot);
     }
 }
 
@@ -328,58 +196,12 @@ void warnOfBootWithoutCopy(ActionPlan &plan, const NodeName &node, const Cluster
     }
 }
 
-void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
-                            const ClusterSnapshot &snapshot)
-{
-    const Side leaving = sideOn(node, view, snapshot);
-    const Side staying = sideOn(peerOf(snapshot, node), view, snapshot);
-    if (!leaving.state || !staying.state || staying.connected() || view.copies.isOlderBanned
-        || failedWhileConnected(node, view, snapshot))
-        return;
-    // The node returns as Secondary. Its peer may be promoted for the guests meanwhile.
-    const PolicySide returning = policySideOf(leaving, Role::Secondary);
-    const PolicySide peer = policySideOf(staying, staying.state->role);
-    const PolicySide promotedPeer{staying.node, Role::Primary, true};
-    const auto warnIf = [&](const PolicySide &loser, const QList<PolicySide> &opponents) {
-        for (const SplitPolicy &policy : knownPolicies(snapshot, leaving.state->name)) {
-            for (const PolicySide &opponent : opponents) {
-                const QString option = optionThatDiscards(policy, loser, opponent);
-                if (!loser.hasChanges || option.isEmpty())
-                    continue;
-                return warn(
-                    plan, "drbd.discards",
-                    Message::tr(
-                        "When %1 rejoins, DRBD may discard the changes made by %2 to %3 since the "
-                        "link was lost, without saving them (%4). Repair or reconnect %3 first.",
-                        {node.text(), loser.node.text(), view.name.text(), option}),
-                    "rule 15", view.evidence);
-            }
-        }
-    };
-    warnIf(returning, {peer, promotedPeer});
-    if (returning.hasChanges)
-        warnIf(peer, {returning});
-}
-
 void reportDisconnected(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
                         const ClusterSnapshot &snapshot)
 {
-    if (failedWhileConnected(node, view, snapshot))
-        return;
-    const ResourceUse use = resourceUseOf(snapshot, view.name, view.minor);
-    QStringList restarted;
-    for (const GuestView &guest : guestsOf(snapshot)) {
-        if (wouldRestartOnPeer(guest, node) && use.guests.contains(guest.id))
-            restarted << guestName(guest);
-    }
-    if (restarted.isEmpty() || view.copies.isOlderOn(node) || view.copies.isOlderBanned)
-        return warn(plan, "copy.apart", copyOrderText(view, node), rule, view.evidence);
-    const QList<Argument> args{view.name.text(), node.text(), restarted.join(QStringLiteral(", ")),
-                               dataAgeText(view, snapshot), kindOf(snapshot).words().haManager};
-    warn(plan, "copy.apart",
-         Message::tr("%1 is disconnected. Without %2, %5 would start %3 on another node with %4",
-                     args),
-         rule, view.evidence);
-    reportHowToKeepGuestStopped(plan, snapshot);
+    const bool isKnownHarmless
+        = view.copies.order == CopyOrder::Same || view.copies.isOlderOn(node);
+    if (isMachineReachable(machineOf(snapshot, node)) || !isKnownHarmless)
+        warn(plan, "copy.apart", copyOrderText(view, node), rule, view.evidence);
 }
 } // namespace Core

@@ -58,7 +58,7 @@ Step verifyPoweredOffStep(const BmcRoute &route)
 {
     return readOnlyStep(
         {Message::tr("Verify that %1 is powered off (two readings)", {route.of.text()}),
-         powerQueryPreview(route), powerOffTimeout},
+         CopyEffects::none(), powerQueryPreview(route), powerOffTimeout},
         [route](Shell &shell) { return confirmOffTwice(shell, route); });
 }
 
@@ -66,7 +66,7 @@ Step recheckPowerStep(const BmcRoute &route)
 {
     return readOnlyStep(
         {Message::tr("Verify that the BMC no longer reports %1 as powered on", {route.of.text()}),
-         powerQueryPreview(route), powerOffTimeout},
+         CopyEffects::none(), powerQueryPreview(route), powerOffTimeout},
         [route](Shell &shell) { return checkNotPoweredOn(shell, route); });
 }
 
@@ -82,6 +82,7 @@ Step lowerVotesStep(const NodeName &node, bool hasPvecm)
     return commandStep(
         {.title
          = Message::tr("Lower the expected votes so that %1 has quorum on its own", {node.text()}),
+         .copies = CopyEffects::startsWaiting(node),
          .timeout = lowerVotesTimeout,
          .pointOfNoReturn = true},
         node, command,

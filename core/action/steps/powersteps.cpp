@@ -147,9 +147,17 @@ BmcCommandText bmcCommandText(BmcOperation order)
     return {QT_TRANSLATE_NOOP("Core", "Turn on the locator LED of %1"), "identify"};
 }
 
-StepInfo bmcStepInfo(const BmcRoute &route, const BmcCommandText &commandText)
+CopyEffects copyEffectsOf(BmcOperation order, const NodeName &node)
 {
-    return {message(commandText.title, {route.of.text()}),
+    if (order == BmcOperation::Reset)
+        return CopyEffects::resets(node);
+    return order == BmcOperation::SoftOff ? CopyEffects::failsOver(node) : CopyEffects::none();
+}
+
+StepInfo bmcStepInfo(const BmcRoute &route, const BmcCommandText &commandText,
+                     const CopyEffects &copies)
+{
+    return {message(commandText.title, {route.of.text()}), copies,
             bmcCommandPreview(route, QString::fromLatin1(commandText.arguments)),
             powerCommandTimeout};
 }
@@ -157,7 +165,10 @@ StepInfo bmcStepInfo(const BmcRoute &route, const BmcCommandText &commandText)
 
 Step powerStep(const BmcRoute &route, PowerState targetState)
 {
-    StepInfo info = bmcStepInfo(route, bmcCommandText(targetState));
+    // The cluster fences a node that has lost its power, which powers it on again.
+    const CopyEffects copies = targetState == PowerState::On ? CopyEffects::returns(route.of)
+                                                             : CopyEffects::resets(route.of);
+    StepInfo info = bmcStepInfo(route, bmcCommandText(targetState), copies);
     info.pointOfNoReturn = true;
     // A power cycle ends in On, and its brief Off state may be missed.
     const PowerState left = targetState == PowerState::Off ? PowerState::Off : PowerState::On;
@@ -170,7 +181,8 @@ Step checkStillOffStep(const BmcRoute &route)
 {
     StepInfo info = bmcStepInfo(
         route,
-        {QT_TRANSLATE_NOOP("Core", "Check via its BMC that %1 is powered off"), "power status"});
+        {QT_TRANSLATE_NOOP("Core", "Check via its BMC that %1 is powered off"), "power status"},
+        CopyEffects::none());
     info.mayStopWatching = true;
     return watchStep(std::move(info), [route](Shell &shell) {
         return awaitStablePowerState(shell, route, PowerState::Off);
@@ -179,7 +191,7 @@ Step checkStillOffStep(const BmcRoute &route)
 
 Step bmcOperationStep(const BmcRoute &route, BmcOperation order)
 {
-    StepInfo info = bmcStepInfo(route, bmcCommandText(order));
+    StepInfo info = bmcStepInfo(route, bmcCommandText(order), copyEffectsOf(order, route.of));
     info.pointOfNoReturn = order != BmcOperation::Identify;
     const auto accepted = [order](Shell &) -> Expected<void> {
         if (order != BmcOperation::Identify)

@@ -124,7 +124,6 @@ void checkReplicasBeforeNodeLoss(ActionPlan &plan, const NodeName &node,
 {
     warnOfBootWithoutCopy(plan, node, snapshot);
     for (const ReplicationView &view : replicationOf(snapshot)) {
-        warnOfAutomaticDiscard(plan, node, view, snapshot);
         switch (classifyReplicaOn(node, view)) {
         case Copy::Safe:
             break;

@@ -21,10 +21,11 @@ void noteOnce(ActionPlan &plan, const char *id, const Consequence &notedConseque
 }
 } // namespace
 
-Step haToolStep(Message title, const NodeName &on, const HaTool &tool, const Command &command,
-                Condition condition)
+Step haToolStep(Message title, const CopyEffects &copies, const NodeName &on, const HaTool &tool,
+                const Command &command, Condition condition)
 {
-    Step step = commandStep(std::move(title), on, command, std::move(condition));
+    Step step = commandStep({.title = std::move(title), .copies = copies}, on, command,
+                            std::move(condition));
     step.info.timeout = std::chrono::duration_cast<std::chrono::seconds>(command.timeout);
     step.execute = [on, &tool, command](Shell &shell) -> Expected<void> {
         const Expected<CommandOutput> output = shell.run(on, command);

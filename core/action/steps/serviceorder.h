@@ -9,8 +9,8 @@
 namespace Core
 {
 // Runs the HA tool on that node. Fails with CommandFailed and the tool's reason if it refuses.
-Step haToolStep(Message title, const NodeName &on, const HaTool &tool, const Command &command,
-                Condition condition);
+Step haToolStep(Message title, const CopyEffects &copies, const NodeName &on, const HaTool &tool,
+                const Command &command, Condition condition);
 
 // Notes, once per plan, that the HA manager eventually kills a guest that ignores a stop.
 void noteForcedStop(ActionPlan &plan, const ClusterSnapshot &snapshot);

@@ -229,11 +229,6 @@ Step commandStep(StepInfo info, const NodeName &on, const Command &command, Cond
     return step;
 }
 
-Step commandStep(Message title, const NodeName &on, const Command &command, Condition condition)
-{
-    return commandStep(StepInfo{std::move(title), {}}, on, command, std::move(condition));
-}
-
 void append(std::vector<Step> &steps, std::vector<Step> more)
 {
     std::ranges::move(more, std::back_inserter(steps));

@@ -74,8 +74,6 @@ Expected<CommandOutput> checkExitStatus(const NodeName &on, const Command &comma
 // The preview shows the command. Without a condition, the exit status verifies the step.
 Step commandStep(StepInfo info, const NodeName &on, const Command &command,
                  Condition condition = {});
-Step commandStep(Message title, const NodeName &on, const Command &command,
-                 Condition condition = {});
 void append(std::vector<Step> &steps, std::vector<Step> more);
 // A read-only check that may fail. It needs no verification.
 Step readOnlyStep(StepInfo info, std::function<Expected<void>(Shell &)> readOnlyCheck);

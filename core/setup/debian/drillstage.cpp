@@ -26,7 +26,9 @@ constexpr auto recordDrillScript
 Step recordDrillStep(const QString &guest, const NodeName &survivor, const QString &seconds)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Record the test result in the CIB"), .timeout = 1min},
+        {.title = Message::tr("Record the test result in the CIB"),
+         .copies = CopyEffects::none(),
+         .timeout = 1min},
         {{survivor, visibleScript(recordDrillScript, {survivor.text(), guest, seconds})}},
         {{survivor,
           visibleScript(

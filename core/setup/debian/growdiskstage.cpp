@@ -99,6 +99,7 @@ Step idleSideRoleStep(const FirstGuest &guest, const NodeName &idle, bool promot
     const QList<Argument> names{guest.name, role, idle.text()};
     return stepWithStateTests(
         {.title = Message::tr("Make %1 %2 on %3", names),
+         .copies = CopyEffects::none(),
          .timeout = 10min,
          .isRecoveryStep = promotes},
         {{idle, commandLine(command)}},
@@ -124,21 +125,27 @@ void planDiskGrowth(const StageRequest &request, ActionPlan &plan)
     const Command extend = visibleScript(extendVolumeScript,
                                          {guest.volume(), QString::number(volumeMebibytes(guest))});
     plan.steps.push_back(stepWithStateTests(
-        {.title = Message::tr("Extend %1 on both nodes", {guest.backingDevice()}), .timeout = 3min},
+        {.title = Message::tr("Extend %1 on both nodes", {guest.backingDevice()}),
+         .copies = CopyEffects::none(),
+         .timeout = 3min},
         {{idle, extend}, {host, extend}},
         deviceSizeTests(spec, guest.backingDevice(), volumeMebibytes(guest))));
     const bool hasTwoPrimaries = request.state.of(host).has("two-primaries");
     if (hasTwoPrimaries)
         plan.steps.push_back(idleSideRoleStep(guest, idle, false));
-    plan.steps.push_back(stepWithStateTests(
-        {.title = Message::tr("Resize the DRBD resource %1", {guest.name}), .timeout = 5min},
-        {{host, visibleScript(resizeDrbdScript, {guest.name})}},
-        deviceSizeTests(spec, device, guest.diskMebibytes)));
+    plan.steps.push_back(
+        stepWithStateTests({.title = Message::tr("Resize the DRBD resource %1", {guest.name}),
+                            .copies = CopyEffects::none(),
+                            .timeout = 5min},
+                           {{host, visibleScript(resizeDrbdScript, {guest.name})}},
+                           deviceSizeTests(spec, device, guest.diskMebibytes)));
     plan.steps.push_back(awaitBothUpToDateStep(idle, host, guest.name));
     if (hasTwoPrimaries)
         plan.steps.push_back(idleSideRoleStep(guest, idle, true));
     plan.steps.push_back(stepWithStateTests(
-        {.title = Message::tr("Tell %1 its new size", {guest.name}), .timeout = 3min},
+        {.title = Message::tr("Tell %1 its new size", {guest.name}),
+         .copies = CopyEffects::none(),
+         .timeout = 3min},
         {{host, visibleScript(resizeGuestDiskScript, {guest.name, device})}},
         {{host,
           visibleScript(guestSeesSizeScript,

@@ -187,7 +187,8 @@ void undoGuest(const StageRequest &request, ActionPlan &plan)
     const QStringList file{guest.domainFile()};
     for (const NodeName &node : state.spec.nodeNames())
         plan.steps.push_back(stepWithStateTests(
-            {.title = Message::tr("Remove %1 from %2", {guest.domainFile(), node.text()})},
+            {.title = Message::tr("Remove %1 from %2", {guest.domainFile(), node.text()}),
+             .copies = CopyEffects::none()},
             {{node,
               visibleScript(R"([ ! -e "$1" ] || mv --backup=numbered "$1" "$1.removed")", file)}},
             {{node, visibleScript(R"([ ! -e "$1" ])", file),

@@ -130,8 +130,9 @@ Step startLibvirtStep(const QList<NodeName> &nodes)
         tests.append({node, visibleScript("virsh --connect qemu:///system version"),
                       Message::tr("libvirt does not respond on %1.", {node.text()})});
     }
-    return stepWithStateTests({.title = Message::tr("Start libvirt"), .timeout = 5min}, commands,
-                              tests);
+    return stepWithStateTests(
+        {.title = Message::tr("Start libvirt"), .copies = CopyEffects::none(), .timeout = 5min},
+        commands, tests);
 }
 
 Step copyImageStep(const NodeName &node, const FirstGuest &guest, const QString &device)
@@ -145,6 +146,7 @@ qemu-img compare -T none --image-opts "file.filename=$1" "driver=raw,size=$size,
         node, compare, Message::tr("The disk of %1 differs from %2.", {guest.name, guest.image})};
     Step step = stepWithStateTests(
         {.title = Message::tr("Copy %1 to the disk of %2", {guest.image, guest.name}),
+         .copies = CopyEffects::none(),
          .timeout = 6h,
          .pointOfNoReturn = true},
         {{node, visibleScript(copyImageScript, {guest.volume(), guest.image, device})}}, {});
@@ -169,7 +171,9 @@ Step markDiskUsedStep(const SetupSpec &spec)
                  {volume}),
              Message::tr("%1 was not changed.", {volume})});
     }
-    return stepWithStateTests({.title = Message::tr("Mark the disk as used"), .timeout = 1min},
+    return stepWithStateTests({.title = Message::tr("Mark the disk as used"),
+                               .copies = CopyEffects::none(),
+                               .timeout = 1min},
                               commands, tests);
 }
 

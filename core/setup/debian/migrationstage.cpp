@@ -127,11 +127,12 @@ std::vector<Step> allMigrationSteps(const SetupSpec &spec)
 crm_resource --resource "$1" --clear)",
                                        {guest.name});
     for (const NodeName &target : {spec.nodes[1].name, spec.nodes[0].name})
-        append(steps,
-               {stepWithStateTests(
-                    {.title = Message::tr("Move %1 to %2", {guest.name, target.text()})},
-                    {{target, move}}, {}),
-                recordMigrationStep(guest, target)});
+        append(
+            steps,
+            {stepWithStateTests({.title = Message::tr("Move %1 to %2", {guest.name, target.text()}),
+                                 .copies = CopyEffects::none()},
+                                {{target, move}}, {}),
+             recordMigrationStep(guest, target)});
     return steps;
 }
 } // namespace

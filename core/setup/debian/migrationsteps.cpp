@@ -116,6 +116,7 @@ Step allowLoginStep(const SetupSpec &spec, const NodeName &from)
         Message::tr("%1 cannot log in to %2 at %3. Allow root logins with a key in sshd_config.",
                     {from.text(), target.name.text(), target.replicationAddress})};
     return {{.title = Message::tr("Allow %1 to log in to %2", {from.text(), target.name.text()}),
+             .copies = CopyEffects::none(),
              .preview = preview.join(u'\n'),
              .timeout = 2min},
             [=](Shell &shell) { return allowLogin(shell, source, target); },
@@ -125,14 +126,16 @@ Step allowLoginStep(const SetupSpec &spec, const NodeName &from)
 Step revokeLoginStep(const NodeName &node)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Revoke the old migration key on %1", {node.text()})},
+        {.title = Message::tr("Revoke the old migration key on %1", {node.text()}),
+         .copies = CopyEffects::none()},
         {{node, visibleScript(revokeLoginScript)}}, {loginIsRevokedTest(node)});
 }
 
 Step removeLoginStep(const NodeName &node)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Remove the migration keys from %1", {node.text()})},
+        {.title = Message::tr("Remove the migration keys from %1", {node.text()}),
+         .copies = CopyEffects::none()},
         {{node, visibleScript(revokeLoginScript)}, {node, visibleScript(removeOwnKeyScript)}},
         {loginIsRevokedTest(node)});
 }
@@ -144,7 +147,8 @@ Step setLiveMigrationStep(const SetupSpec &spec, bool enabled)
     const QStringList arguments{name, enabled ? u"true"_s : u"false"_s};
     return stepWithStateTests(
         {.title = enabled ? Message::tr("Enable live migration for %1", {name})
-                          : Message::tr("Disable live migration for %1", {name})},
+                          : Message::tr("Disable live migration for %1", {name}),
+         .copies = CopyEffects::none()},
         {{node,
           visibleScript(
               R"(crm_resource --resource "$1" --meta --set-parameter allow-migrate --parameter-value "$2")",
@@ -160,7 +164,9 @@ Step recordMigrationStep(const FirstGuest &guest, const NodeName &target)
 {
     const QStringList arguments{guest.name, target.text()};
     return stepWithStateTests(
-        {.title = Message::tr("Verify the live migration and record the result"), .timeout = 1min},
+        {.title = Message::tr("Verify the live migration and record the result"),
+         .copies = CopyEffects::none(),
+         .timeout = 1min},
         {{target, visibleScript(recordMigrationScript, arguments)}},
         {{target,
           visibleScript(
@@ -184,7 +190,8 @@ Step clearMigrationTestStep(const SetupSpec &spec, const QString &attribute)
                  arguments),
              Message::tr("%1 is still in the CIB.", {attribute})});
     }
-    return stepWithStateTests({.title = Message::tr("Remove the test result from the CIB")},
+    return stepWithStateTests({.title = Message::tr("Remove the test result from the CIB"),
+                               .copies = CopyEffects::none()},
                               commands, tests);
 }
 } // namespace Core

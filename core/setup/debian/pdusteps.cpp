@@ -76,6 +76,7 @@ Step stopPacemakerStep(const NodeName &victim)
 {
     return stepWithStateTests(
         {.title = Message::tr("Stop Pacemaker on %1", {victim.text()}),
+         .copies = CopyEffects::evacuates(victim),
          .timeout = 3min,
          .pointOfNoReturn = true,
          .safeState
@@ -90,6 +91,7 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
     const QString &name = victim.text();
     Step step = stepWithStateTests(
         {.title = Message::tr("Switch the outlet of %1 off and on", {name}),
+         .copies = CopyEffects::resets(victim),
          .timeout = 3min,
          .pointOfNoReturn = true},
         {{spec.peerOf(victim).name, agentCommand(spec, victim, u"reboot"_s)}}, {});
@@ -154,6 +156,7 @@ std::vector<Step> pduTestSteps(const SetupSpec &spec, const NodeName &victim, co
         R"(crm_resource --locate --resource "$1" | grep 'running on')", {pduDeviceOf(victim)});
     return {stopPacemakerStep(victim), cycleOutletStep(spec, victim, bootId),
             stepWithStateTests({.title = Message::tr("Wait for %1 to rejoin", {name}),
+                                .copies = CopyEffects::none(),
                                 .timeout = 20min,
                                 .mayStopWatching = true,
                                 .safeState = nodeBootedSafeState(spec, victim)},
@@ -171,7 +174,8 @@ Step removePduStep(const SetupSpec &spec, const NodeName &victim)
     const NodeName peer = spec.peerOf(victim).name;
     const QString id = pduDeviceOf(victim);
     return stepWithStateTests(
-        {.title = Message::tr("Remove the second fencing level for %1", {victim.text()})},
+        {.title = Message::tr("Remove the second fencing level for %1", {victim.text()}),
+         .copies = CopyEffects::none()},
         {{peer, visibleScript(removePduScript, {id, pduPasswordPath(victim)})}},
         {{peer,
           visibleScript(

@@ -118,7 +118,9 @@ Step createGroupStep(const NodeName &node, const QString &disk)
 {
     const QString group = QString::fromLatin1(guestVolumeGroup);
     return stepWithStateTests(
-        {.title = Message::tr("Create the volume group on %1", {node.text()}), .timeout = 1min},
+        {.title = Message::tr("Create the volume group on %1", {node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 1min},
         {{node, visibleScript(R"(vgcreate --addtag binome "$1" "$2" </dev/null)", {group, disk})}},
         {{node, visibleScript(R"(pvs --noheadings -o vg_name "$2" | grep -w "$1")", {group, disk}),
           Message::tr("%1 on %2 is not in the volume group.", {disk, node.text()})}});
@@ -138,6 +140,7 @@ Step createVolumeStep(const NodeName &node, const FirstGuest &guest, qint64 mebi
                                 QString::number(mebibytes)};
     return stepWithStateTests(
         {.title = Message::tr("Create %1 on %2", {guest.backingDevice(), node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 1min},
         {{node, visibleScript(createVolumeScript, arguments)}},
         {{node, commandLine({u"test"_s, u"-b"_s, guest.backingDevice()}),
@@ -179,9 +182,10 @@ Step demoteAfterSyncStartStep(const SetupSpec &spec)
         tests.append({node, visibleScript(R"(drbdadm role "$1" | grep ^Secondary)", {guest.name}),
                       Message::tr("%1 is still Primary on %2.", {guest.name, node.text()})});
     }
-    return stepWithStateTests(
-        {.title = Message::tr("Make %1 Secondary", {guest.name}), .timeout = 1min}, commands,
-        tests);
+    return stepWithStateTests({.title = Message::tr("Make %1 Secondary", {guest.name}),
+                               .copies = CopyEffects::none(),
+                               .timeout = 1min},
+                              commands, tests);
 }
 
 Step createCloneStep(const SetupSpec &spec)
@@ -205,6 +209,7 @@ std::vector<Step> removeStorageSteps(const SetupSpec &spec)
     for (const NodeName &node : spec.nodeNames())
         steps.push_back(stepWithStateTests(
             {.title = Message::tr("Remove %1 from %2", {guest.backingDevice(), node.text()}),
+             .copies = CopyEffects::none(),
              .timeout = 1min,
              .pointOfNoReturn = true},
             {{node, visibleScript(removeVolumeScript, paths)}},
@@ -217,9 +222,11 @@ Step addToCibStep(Message title, const NodeName &on, const QString &xml, const S
 {
     Command add = commandLine({u"cibadmin"_s, u"--modify"_s, u"--allow-create"_s, u"--xml-pipe"_s});
     add.input = xml.toUtf8();
-    Step step
-        = stepWithStateTests({.title = std::move(title), .timeout = 4min, .mayStopWatching = true},
-                             {{on, add}}, {started});
+    Step step = stepWithStateTests({.title = std::move(title),
+                                    .copies = CopyEffects::none(),
+                                    .timeout = 4min,
+                                    .mayStopWatching = true},
+                                   {{on, add}}, {started});
     step.info.preview += u" <<END\n%1\nEND"_s.arg(xml);
     return step;
 }
@@ -232,6 +239,7 @@ Step deleteResourceStep(const NodeName &on, const QString &id)
                             Message::tr("%1 is still running", {id})};
     Step step = stepWithStateTests(
         {.title = Message::tr("Stop %1 and remove it from Pacemaker", {id}),
+         .copies = CopyEffects::none(),
          .timeout = 10min,
          .pointOfNoReturn = true},
         {{on, visibleScript(stopResourceScript, {id})}},

@@ -96,10 +96,12 @@ std::vector<Step> newVmSteps(const SetupSpec &spec, const QString &storage)
                             visibleScript(R"(qm config "$1" | grep "^scsi0: $2:")", {id, storage}),
                             Message::tr("VM %1 has no disk on the storage %2.", {id, storage})};
     return {transientUnitStep({.title = Message::tr("Create VM %1 on %2", {id, guest.node.text()}),
+                               .copies = CopyEffects::none(),
                                .timeout = 2h},
                               {guest.node, createVmCommand(spec, storage)}, {hasDisk}),
             stepWithStateTests(
                 {.title = Message::tr("Start VM %1", {id}),
+                 .copies = CopyEffects::none(),
                  .timeout = 3min,
                  .starts = {.guests = {id.toInt()}, .on = guest.node}},
                 {{guest.node, commandLine({u"qm"_s, u"start"_s, id})}},

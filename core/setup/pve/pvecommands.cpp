@@ -56,17 +56,19 @@ Command pveRecordCommand(const QString &name, const QString &value)
 Step pveRecordStep(const SetupSpec &spec, const QString &name, const QString &value)
 {
     const QString path = recordFolder + name;
-    return stepWithStateTests({.title = Message::tr("Record the result in /etc/pve")},
-                              {{spec.nodes[0].name, pveRecordCommand(name, value)}},
-                              {{spec.nodes[1].name, commandLine({u"test"_s, u"-s"_s, path}),
-                                Message::tr("%1 was not written. Check the quorum.", {path})}});
+    return stepWithStateTests(
+        {.title = Message::tr("Record the result in /etc/pve"), .copies = CopyEffects::none()},
+        {{spec.nodes[0].name, pveRecordCommand(name, value)}},
+        {{spec.nodes[1].name, commandLine({u"test"_s, u"-s"_s, path}),
+          Message::tr("%1 was not written. Check the quorum.", {path})}});
 }
 
 Step pveRecordOnStep(const Message &title, const NodeName &node, const QString &name,
                      const QString &value)
 {
     const QString path = recordFolder + name;
-    return stepWithStateTests({.title = title}, {{node, pveRecordCommand(name, value)}},
+    return stepWithStateTests({.title = title, .copies = CopyEffects::none()},
+                              {{node, pveRecordCommand(name, value)}},
                               {{node, commandLine({u"test"_s, u"-s"_s, path}),
                                 Message::tr("%1 was not written. Check the quorum.", {path})}});
 }
@@ -81,7 +83,8 @@ Step pveDeleteRecordsStep(const SetupSpec &spec, const QStringList &names)
                       Message::tr("%1 was not removed. Check the quorum.", {paths.last()})});
     }
     return stepWithStateTests(
-        {.title = Message::tr("Remove the stored setup status from the cluster")},
+        {.title = Message::tr("Remove the stored setup status from the cluster"),
+         .copies = CopyEffects::none()},
         {{spec.nodes[0].name, commandLine(QStringList{u"rm"_s, u"-f"_s} + paths)}}, tests);
 }
 

@@ -189,7 +189,7 @@ std::vector<Step> allPveGuestSteps(const SetupSpec &spec)
     steps.push_back(createJobStep(spec, replicated));
     steps.push_back(replicateNowStep(spec, replicated));
     steps.push_back(stepWithStateTests(
-        {.title = Message::tr("Put %1 under HA", {guest.idText()})},
+        {.title = Message::tr("Put %1 under HA", {guest.idText()}), .copies = CopyEffects::none()},
         {{guest.node, commandLine({u"ha-manager"_s, u"add"_s, guest.service()})}}, {}));
     return steps;
 }

@@ -57,6 +57,7 @@ Step pvecmCreateStep(const SetupSpec &spec, const SetupNode &founder)
         + linkOptions(founder, spec.hasReplicationLink());
     return transientUnitStep(
         {.title = Message::tr("Create the cluster on %1", {founder.name.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 5min,
          .pointOfNoReturn = true},
         {founder.name, commandLine(args)},
@@ -70,7 +71,8 @@ Step pvecmCreateStep(const SetupSpec &spec, const SetupNode &founder)
 Step regainQuorumStep(const NodeName &founder)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Restore quorum on %1 before joining", {founder.text()})},
+        {.title = Message::tr("Restore quorum on %1 before joining", {founder.text()}),
+         .copies = CopyEffects::none()},
         {{founder, commandLine({u"pvecm"_s, u"expected"_s, u"1"_s})}},
         {{founder, visibleScript(quorateScript),
           Message::tr("%1 has no quorum. Check “journalctl -u corosync -u pve-cluster” there.",
@@ -116,6 +118,7 @@ Step exchangeKeysStep(const SetupNode &founder, const NodeName &joining)
                     {joining.text(), founder.clusterAddress})};
     return {
         {.title = Message::tr("Allow SSH from %1 to %2", {joining.text(), founder.name.text()}),
+         .copies = CopyEffects::none(),
          .preview = login.preview() + u'\n' + host.preview()},
         [=](Shell &shell) { return login.run(shell).and_then([&] { return host.run(shell); }); },
         [logsIn](Shell &shell) { return awaitTests(shell, {logsIn}, 10s); }};
@@ -128,6 +131,7 @@ Step joinStep(const SetupNode &founder, const SetupNode &joining, const QStringL
     const Command joined = visibleScript(joinedScript, {joining.name.text()});
     const Message apart = Message::tr("%1 has not joined the cluster.", {joining.name.text()});
     return transientUnitStep({.title = Message::tr("Join %1 to the cluster", {joining.name.text()}),
+                              .copies = CopyEffects::none(),
                               .timeout = 10min,
                               .pointOfNoReturn = true},
                              {joining.name, commandLine(args)},

@@ -70,7 +70,8 @@ std::vector<Step> allPveMigrationSteps(const SetupSpec &spec)
     for (const NodeName &source : spec.nodeNames()) {
         const QString target = spec.peerOf(source).name.text();
         steps.push_back(stepWithStateTests(
-            {.title = Message::tr("Migrate %1 to %2", {guest.idText(), target})},
+            {.title = Message::tr("Migrate %1 to %2", {guest.idText(), target}),
+             .copies = CopyEffects::none()},
             {{source, commandLine({u"ha-manager"_s, u"migrate"_s, guest.service(), target})}}, {}));
     }
     return steps;

@@ -147,7 +147,9 @@ Step addStorageStep(const SetupSpec &spec)
                       visibleScript(R"(pvesm status --storage "$1" | grep ' active ')", {pool}),
                       Message::tr("The storage %1 is not active on %2. Check “pvesm status” there.",
                                   {pool, node.text()})});
-    return stepWithStateTests({.title = Message::tr("Add the storage %1", {pool}), .timeout = 60s},
+    return stepWithStateTests({.title = Message::tr("Add the storage %1", {pool}),
+                               .copies = CopyEffects::none(),
+                               .timeout = 60s},
                               {{first, pveRecordCommand(storageRecord, pool)}, {first, add}},
                               tests);
 }
@@ -185,7 +187,8 @@ void undoZfsStorage(const StageRequest &request, ActionPlan &plan)
          Message::tr("The pools and their data are kept. Setup never destroys a pool."));
     if (std::ranges::count(storagesOnPool(state), pool, &PveSection::name) > 0)
         plan.steps.push_back(stepWithStateTests(
-            {.title = plan.title}, {{first, commandLine({u"pvesm"_s, u"remove"_s, pool})}},
+            {.title = plan.title, .copies = CopyEffects::none()},
+            {{first, commandLine({u"pvesm"_s, u"remove"_s, pool})}},
             {{first, visibleScript(R"(! grep -xF "zfspool: $1" /etc/pve/storage.cfg)", {pool}),
               Message::tr("The storage %1 still exists.", {pool})}}));
     plan.steps.push_back(pveDeleteRecordsStep(state.spec, {storageRecord}));
@@ -217,7 +220,9 @@ Step createPoolStep(const NodeName &node, const QString &pool, const QString &de
         = commandLine({u"pvesh"_s, u"create"_s, u"/nodes/%1/disks/zfs"_s.arg(node.text()),
                        u"--name"_s, pool, u"--raidlevel"_s, u"single"_s, u"--devices"_s, device});
     return transientUnitStep(
-        {.title = Message::tr("Create the pool %1 on %2", {pool, node.text()}), .timeout = 3min},
+        {.title = Message::tr("Create the pool %1 on %2", {pool, node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 3min},
         {node, create},
         {{node, visibleScript(R"(zpool list -H -o health "$1" | grep -x ONLINE)", {pool}),
           Message::tr("%2 has no online pool named %1.", {pool, node.text()})}});

@@ -67,7 +67,9 @@ Step setBmcAddressStep(const SetupSpec &spec, const SetupNode &node, const QStri
 ipmitool lan set "$1" ipaddr "$2" && ipmitool lan set "$1" netmask "$3")";
     const QStringList arguments{channel, node.bmcHost, spec.settings[netmaskSetting]};
     return stepWithStateTests(
-        {.title = Message::tr("Set the BMC address of %1", {node.name.text()}), .timeout = 2min},
+        {.title = Message::tr("Set the BMC address of %1", {node.name.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 2min},
         {{node.name, visibleScript(script, arguments)}},
         {{node.name,
           visibleScript(R"(ipmitool lan print "$1" | grep -x "IP Address  *: $2")", arguments),
@@ -87,6 +89,7 @@ ipmitool channel setaccess "$1" "$2" ipmi=on link=on privilege=3)";
     setPassword.shownAs = u"ipmitool user set password "_s + slot;
     return stepWithStateTests(
         {.title = Message::tr("Create the BMC user %1 on %2", {node.bmcUser, node.name.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 1min},
         {{node.name,
           commandLine({u"ipmitool"_s, u"user"_s, u"set"_s, u"name"_s, slot, node.bmcUser})},
@@ -113,7 +116,9 @@ bool isBmcKnown(const SetupState &state, const SetupNode &node)
 Step loadIpmiStep(const NodeName &node)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Load the IPMI driver on %1", {node.text()}), .timeout = 1min},
+        {.title = Message::tr("Load the IPMI driver on %1", {node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 1min},
         {{node, visibleScript("modprobe -a ipmi_si ipmi_devintf")}},
         {{node, visibleScript("ipmitool raw 6 1"),
           Message::tr("%1 cannot reach its own BMC. Configure the BMC by hand, and enter its GUID.",

@@ -100,6 +100,7 @@ Step pvecmCreateStep(const SetupSpec &spec)
     const NodeName &node = spec.nodes[0].name;
     return stepWithStateTests(
         {.title = Message::tr("Create the cluster on %1", {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 3min,
          .pointOfNoReturn = true},
         {{node, commandLine({u"pvecm"_s, u"create"_s, spec.clusterName})}},
@@ -136,6 +137,7 @@ Step copyKeyStep(const KeyCopy &copy)
     };
     return {{.title = Message::tr("Copy the public SSH key of %1 to %2",
                                   {copy.from.text(), copy.to.text()}),
+             .copies = CopyEffects::none(),
              .preview = previewOn(copy.from, read) + u'\n' + copy.to.text()
                  + u"# echo \"%1$KEY\" >>%2"_s.arg(QString::fromUtf8(copy.prefix), copy.target)},
             carry,
@@ -156,6 +158,7 @@ std::vector<Step> joinSteps(const SetupState &state)
             copyKeyStep({first.name, u"/etc/ssh/ssh_host_rsa_key.pub"_s, second,
                          u"/root/.ssh/known_hosts"_s, first.clusterAddress.toUtf8() + ' '}),
             stepWithStateTests({.title = Message::tr("Add %1 to the cluster", {second.text()}),
+                                .copies = CopyEffects::none(),
                                 .timeout = 5min,
                                 .pointOfNoReturn = true},
                                {{second, commandLine(add)}},
@@ -174,6 +177,7 @@ Step startCmanOnNodesStep(const SetupState &state, const QList<NodeName> &nodes)
     }
     return stepWithStateTests(
         {.title = Message::tr("Start cman on %1", {listOf(nodes, &NodeName::text)}),
+         .copies = CopyEffects::none(),
          .timeout = 5min,
          .pointOfNoReturn = true},
         commands, tests);

@@ -145,7 +145,9 @@ Step joinDomainStep(const SetupSpec &spec)
 {
     const QList<NodeName> nodes = spec.nodeNames();
     return stepWithStateTests(
-        {.title = Message::tr("Join the fence domain on both nodes"), .timeout = 3min},
+        {.title = Message::tr("Join the fence domain on both nodes"),
+         .copies = CopyEffects::none(),
+         .timeout = 3min},
         {{nodes[0], visibleScript(joinAtBootScript)}, {nodes[1], visibleScript(joinAtBootScript)}},
         {fenceDomainJoinedTest(nodes[0]), fenceDomainJoinedTest(nodes[1])});
 }
@@ -187,6 +189,7 @@ std::vector<Step> fenceNodeTestSteps(const SetupState &state, const NodeName &vi
         Message::tr("%1 did not respond after rebooting. Check its console.", {name})};
     return {verifyBmcsStep(state.spec, storedPasswords(state)),
             stepWithStateTests({.title = Message::tr("Fence %1 and wait for it to rejoin", {name}),
+                                .copies = CopyEffects::resets(victim),
                                 .timeout = 15min,
                                 .pointOfNoReturn = true,
                                 .mayStopWatching = true,
@@ -263,11 +266,13 @@ void undoIpmi(const StageRequest &request, ActionPlan &plan)
     constexpr auto leave = R"(sed -i '/^FENCE_JOIN=/d' /etc/default/redhat-cluster-pve || exit
 ! fence_tool ls | grep -q '^members' || fence_tool leave -w 30)";
     for (const NodeName &node : nodes)
-        plan.steps.push_back(stepWithStateTests(
-            {.title = Message::tr("Leave the fence domain on %1", {node.text()}), .timeout = 1min},
-            {{node, visibleScript(leave)}},
-            {{node, visibleScript("! fence_tool ls | grep '^members'"),
-              Message::tr("%1 is still in the fence domain.", {node.text()})}}));
+        plan.steps.push_back(
+            stepWithStateTests({.title = Message::tr("Leave the fence domain on %1", {node.text()}),
+                                .copies = CopyEffects::none(),
+                                .timeout = 1min},
+                               {{node, visibleScript(leave)}},
+                               {{node, visibleScript("! fence_tool ls | grep '^members'"),
+                                 Message::tr("%1 is still in the fence domain.", {node.text()})}}));
     plan.steps.push_back(clearFenceTestsStep(state.spec));
     // Discards the lint results, because they reject any cluster without fencing.
     ActionPlan unchecked;

@@ -104,7 +104,8 @@ std::vector<Step> iscsiTargetSteps(const SetupSpec &spec)
                              spec.nodes[1].clusterAddress);
     return {writeStep({server, targetFileOf(spec), conf.toUtf8()}, {}),
             stepWithStateTests(
-                {.title = Message::tr("Export the quorum disk from %1", {server.text()})},
+                {.title = Message::tr("Export the quorum disk from %1", {server.text()}),
+                 .copies = CopyEffects::none()},
                 {{server, visibleScript(exportScript, {iscsiTargetNameOf(spec), image})}},
                 {{server, visibleScript(isExportedScript, {iscsiTargetNameOf(spec)}),
                   Message::tr("%1 does not export the quorum disk. Check “tgt-admin -s”.",
@@ -114,7 +115,9 @@ std::vector<Step> iscsiTargetSteps(const SetupSpec &spec)
 Step iscsiLoginStep(const SetupSpec &spec, const NodeName &node)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Connect %1 to the quorum disk", {node.text()}), .timeout = 150s},
+        {.title = Message::tr("Connect %1 to the quorum disk", {node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 150s},
         {{node, visibleScript(loginScript, {iscsiTargetNameOf(spec), spec.quorumAddress})}},
         {{node, commandLine({u"blockdev"_s, u"--getsize64"_s, quorumDiskDeviceOf(spec)}),
           Message::tr(
@@ -133,7 +136,7 @@ Step labelQuorumDiskStep(const SetupSpec &spec)
                  "On %1, the label %2 is missing or also on another disk. Check “mkqdisk -L”.",
                  {node.text(), label})});
     return stepWithStateTests(
-        {.title = Message::tr("Label the quorum disk")},
+        {.title = Message::tr("Label the quorum disk"), .copies = CopyEffects::none()},
         {{spec.nodes[0].name, visibleScript(labelScript, {quorumDiskDeviceOf(spec), label})}},
         tests);
 }
@@ -161,13 +164,15 @@ std::vector<Step> quorumDiskRemovalSteps(const SetupState &state)
     for (const NodeName &node : spec.nodeNames())
         steps.push_back(stepWithStateTests(
             {.title = Message::tr("Disconnect %1 from the quorum disk", {node.text()}),
+             .copies = CopyEffects::none(),
              .timeout = 150s},
             {{node, visibleScript(logoutScript, {target})}},
             {{node, visibleScript(isLoggedOutScript, {target}),
               Message::tr("%1 is still connected to the quorum disk.", {node.text()})}}));
     if (state.of(server).hasProgram("tgtadm"))
         steps.push_back(stepWithStateTests(
-            {.title = Message::tr("Delete the quorum disk on %1", {server.text()})},
+            {.title = Message::tr("Delete the quorum disk on %1", {server.text()}),
+             .copies = CopyEffects::none()},
             {{server,
               visibleScript(unexportScript, {target, targetFileOf(spec), targetImageOf(spec)})}},
             {{server, visibleScript(R"(! test -e "$1")", {targetImageOf(spec)}),

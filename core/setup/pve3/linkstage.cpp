@@ -130,7 +130,8 @@ void addLinkRemoval(const SetupState &state, const SetupNode &node, ActionPlan &
     const QString address = u"%1/%2"_s.arg(node.replicationAddress).arg(node.replicationPrefix);
     if (state.of(node.name).interfaceWith(node.replicationAddress) == node.replicationInterface)
         plan.steps.push_back(stepWithStateTests(
-            {.title = Message::tr("Remove the address from %1", {node.name.text()})},
+            {.title = Message::tr("Remove the address from %1", {node.name.text()}),
+             .copies = CopyEffects::none()},
             {{node.name,
               commandLine({u"ip"_s, u"address"_s, u"del"_s, address, u"dev"_s,
                            node.replicationInterface})}},

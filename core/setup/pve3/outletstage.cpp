@@ -171,6 +171,7 @@ std::vector<Step> outletTestSteps(const SetupState &state, const NodeName &victi
     if (state.of(victim).has("drbd-resource"))
         steps.push_back(stepWithStateTests(
             {.title = Message::tr("Stop DRBD on %1", {name}),
+             .copies = CopyEffects::none(),
              .timeout = 2min,
              .safeState = nodeRejoinedSafeState(
                  victim, binomectlLine(u"node"_s, {u"reboot"_s, victim.text()}))},
@@ -185,6 +186,7 @@ std::vector<Step> outletTestSteps(const SetupState &state, const NodeName &victi
             {name})};
     steps.push_back(
         stepWithStateTests({.title = Message::tr("Wait for %1 to rejoin", {name}),
+                            .copies = CopyEffects::none(),
                             .timeout = 20min,
                             .mayStopWatching = true,
                             .safeState = nodeBootedSafeState(state.spec, victim)},
@@ -282,7 +284,8 @@ std::vector<Step> allOutletSteps(const SetupSpec &spec)
     addLoginSteps(state, {}, plan);
     for (const NodeName &victim : {spec.nodes[1].name, spec.nodes[0].name}) {
         plan.steps.push_back(
-            stepWithStateTests({.title = Message::tr("Stop cman on %1", {victim.text()})},
+            stepWithStateTests({.title = Message::tr("Stop cman on %1", {victim.text()}),
+                                .copies = CopyEffects::none()},
                                {{victim, visibleScript("service cman stop")}}, {}));
         append(plan.steps, outletTestSteps(state, victim));
     }

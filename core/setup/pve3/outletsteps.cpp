@@ -100,7 +100,8 @@ Step removeOutletPasswordsStep(const SetupSpec &spec, const NodeName &on)
 {
     const QStringList paths{pduPasswordPath(spec.nodes[0].name),
                             pduPasswordPath(spec.nodes[1].name)};
-    return stepWithStateTests({.title = Message::tr("Delete the PDU passwords on %1", {on.text()})},
+    return stepWithStateTests({.title = Message::tr("Delete the PDU passwords on %1", {on.text()}),
+                               .copies = CopyEffects::none()},
                               {{on, commandLine(QStringList{u"rm"_s, u"-f"_s} + paths)}},
                               {{on, visibleScript(R"(! test -e "$1" && ! test -e "$2")", paths),
                                 Message::tr("%1 still has a PDU password.", {on.text()})}});
@@ -129,6 +130,7 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
         return {};
     };
     return {{.title = Message::tr("Switch the outlet of %1 off and on", {victim.text()}),
+             .copies = CopyEffects::resets(victim),
              .preview = previewOn(peer, cycle),
              .timeout = 3min,
              .pointOfNoReturn = true,

@@ -212,7 +212,9 @@ Step startDaemonsStep(const SetupSpec &spec)
 {
     const QList<NodeName> nodes = spec.nodeNames();
     return stepWithStateTests(
-        {.title = Message::tr("Start qdiskd on both nodes"), .timeout = 2min},
+        {.title = Message::tr("Start qdiskd on both nodes"),
+         .copies = CopyEffects::none(),
+         .timeout = 2min},
         {{nodes[0], visibleScript("qdiskd -Q")}, {nodes[1], visibleScript("qdiskd -Q")}},
         {quorumDiskVoteTest(nodes[0]), quorumDiskVoteTest(nodes[1])});
 }
@@ -225,6 +227,7 @@ std::vector<Step> restartSteps(const SetupState &state, const NodeName &node)
     return {
         stepWithStateTests(
             {.title = Message::tr("Restart cman on %1", {node.text()}),
+             .copies = CopyEffects::none(),
              .timeout = 5min,
              .pointOfNoReturn = true,
              .safeState = {Message::tr("%1 is running and has rejoined the cluster", {node.text()}),
@@ -297,7 +300,9 @@ Step stopDaemonStep(const NodeName &node)
     constexpr auto script = R"(cman_tool status | grep '^Quorum: 1\b' &&
 start-stop-daemon --stop --oknodo --retry TERM/150 --name qdiskd)";
     return stepWithStateTests(
-        {.title = Message::tr("Stop qdiskd on %1", {node.text()}), .timeout = 5min},
+        {.title = Message::tr("Stop qdiskd on %1", {node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 5min},
         {{node, visibleScript(script)}},
         {{node, visibleScript("! cman_tool status | grep '^Quorum device votes:'"),
           Message::tr("The quorum disk is still registered on %1.", {node.text()})},

@@ -37,7 +37,8 @@ Step recordStep(Message title, const QList<NodeName> &nodes, const QString &name
             {node, visibleScript(R"sh([ "$(cat "$1" 2>/dev/null)" = "$2" ])sh", {path, value}),
              Message::tr("%1 on %2 does not match the data written", {path, node.text()})});
     }
-    return stepWithStateTests({.title = std::move(title)}, commands, tests);
+    return stepWithStateTests({.title = std::move(title), .copies = CopyEffects::none()}, commands,
+                              tests);
 }
 
 Step recordOwnershipStep(const QList<NodeName> &nodes, const QString &name)

@@ -64,7 +64,9 @@ std::vector<Step> partitionSteps(const SetupState &state, const NodeName &node)
              Message::tr("The partition %1 did not appear on %2.",
                          {partitionOf(disk, number), node.text()})});
     const Step partition = stepWithStateTests(
-        {.title = Message::tr("Partition %1 on %2", {disk, node.text()}), .timeout = 1min},
+        {.title = Message::tr("Partition %1 on %2", {disk, node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 1min},
         {{node, visibleScript(partitionScript, QStringList{disk} + ends)}}, tests);
     return {recordStep(Message::tr("Mark this stage as started"), {node}, u"storage"_s,
                        disk.section(u'/', -1)),
@@ -81,7 +83,7 @@ std::vector<Step> nodeFileSteps(const SetupState &state, const NodeName &node)
     if (usesDrbdFencing(state.spec))
         steps.push_back(writeStep(fenceHandler(state.spec, node), {}));
     steps.push_back(stepWithStateTests(
-        {.title = Message::tr("Enable DRBD on %1", {node.text()})},
+        {.title = Message::tr("Enable DRBD on %1", {node.text()}), .copies = CopyEffects::none()},
         {{node, visibleScript(enableScript)}},
         {{node, visibleScript("grep 'usage-count  *no;' /etc/drbd.d/global_common.conf"),
           Message::tr("Set “usage-count no” in the global section of DRBD on %1.", {node.text()})},
@@ -128,16 +130,21 @@ std::vector<Step> sharedStorageSteps(const SetupState &state, int number)
     return {
         awaitDrbdSyncStep(nodes[0], resource),
         stepWithStateTests(
-            {.title = Message::tr("Make %1 Primary on both nodes", {resource})},
+            {.title = Message::tr("Make %1 Primary on both nodes", {resource}),
+             .copies = CopyEffects::none()},
             {{nodes[0], promote}, {nodes[1], promote}},
             {{nodes[0], visibleScript(R"(drbdadm role "$1" | grep -x Primary/Primary)", {resource}),
               Message::tr("%1 is not Primary on both nodes.", {resource})}}),
         stepWithStateTests(
-            {.title = Message::tr("Create the volume group %1", {group}), .timeout = 2min},
+            {.title = Message::tr("Create the volume group %1", {group}),
+             .copies = CopyEffects::none(),
+             .timeout = 2min},
             {{nodes[0], visibleScript(createGroupScript, {group, u"/dev/"_s + storage})}},
             seeGroup),
         stepWithStateTests(
-            {.title = Message::tr("Add the shared storage %1", {storage}), .timeout = 1min},
+            {.title = Message::tr("Add the shared storage %1", {storage}),
+             .copies = CopyEffects::none(),
+             .timeout = 1min},
             {{nodes[0],
               visibleScript(
                   R"(pvesm add "$1" --type lvm --vgname "$2" --content images --shared 1)",

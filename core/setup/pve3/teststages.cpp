@@ -18,7 +18,7 @@ namespace
 {
 Step runbookCommandStep(Message title, const NodeName &node, const QString &command)
 {
-    return stepWithStateTests({.title = std::move(title)},
+    return stepWithStateTests({.title = std::move(title), .copies = CopyEffects::none()},
                               {{node, visibleScript(command.toUtf8().constData())}}, {});
 }
 

@@ -209,6 +209,7 @@ Step startManagerStep(const SetupState &state, const NodeName &node)
                  R"(clustat | grep "pvevm:$1 .* started" || qm status "$1" | grep stopped)", {id}),
              Message::tr("rgmanager has not taken over guest %1.", {id})});
     return stepWithStateTests({.title = Message::tr("Start rgmanager on %1", {node.text()}),
+                               .copies = CopyEffects::startsWaiting(node),
                                .timeout = 5min,
                                .starts = {.haGuests = true, .on = node}},
                               {{node, visibleScript("service rgmanager start")}}, tests);
@@ -231,6 +232,7 @@ void addHaSteps(const SetupState &state, ActionPlan &plan)
                             Message::tr("Guest %1 is not running.", {id})};
     plan.steps.push_back(
         watchStep({.title = Message::tr("Wait until rgmanager runs guest %1", {id}),
+                   .copies = CopyEffects::none(),
                    .preview = previewOn(started.on, commandLine({u"clustat"_s})),
                    .timeout = 3min,
                    .mayStopWatching = true},
@@ -281,6 +283,7 @@ void undoVm(const StageRequest &request, ActionPlan &plan)
                                     .to = host});
         plan.steps.push_back(stepWithStateTests(
             {.title = Message::tr("Shut down guest %1", {id}),
+             .copies = CopyEffects::none(),
              .timeout = 5min,
              .pointOfNoReturn = true},
             {{host, commandLine({u"clusvcadm"_s, u"-d"_s, u"pvevm:"_s + id})}},
@@ -352,6 +355,7 @@ std::optional<StageReport> waitingForGuestReport(const SetupState &state)
 Step awaitManagerStep(const NodeName &node)
 {
     return stepWithStateTests({.title = Message::tr("Wait for rgmanager on %1", {node.text()}),
+                               .copies = CopyEffects::none(),
                                .timeout = 3min,
                                .mayStopWatching = true},
                               {},

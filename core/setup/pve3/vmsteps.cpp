@@ -78,7 +78,9 @@ Step createVmStep(const SetupSpec &spec)
     if (isIso(spec))
         args << u"--ide2"_s << imageOf(spec) + u",media=cdrom"_s;
     return stepWithStateTests(
-        {.title = Message::tr("Create guest %1 on %2", {id, node.text()}), .timeout = 2min},
+        {.title = Message::tr("Create guest %1 on %2", {id, node.text()}),
+         .copies = CopyEffects::none(),
+         .timeout = 2min},
         {{node, commandLine(args)}},
         {{node, visibleScript(R"(qm config "$1" | grep '^virtio0: drbd1:')", {id}),
           Message::tr("Guest %1 has no disk on drbd1.", {id})}});
@@ -96,9 +98,11 @@ Step importStep(const SetupSpec &spec)
     compare.timeout = 4h;
     const StateTest copied{node, compare,
                            Message::tr("The guest's disk differs from %1.", {imageOf(spec)})};
-    Step step = stepWithStateTests(
-        {.title = Message::tr("Copy %1 to the guest's disk", {imageOf(spec)}), .timeout = 4h},
-        {{node, onVolume(importScript)}}, {});
+    Step step
+        = stepWithStateTests({.title = Message::tr("Copy %1 to the guest's disk", {imageOf(spec)}),
+                              .copies = CopyEffects::none(),
+                              .timeout = 4h},
+                             {{node, onVolume(importScript)}}, {});
     step.verify = [copied](Shell &shell) { return awaitTests(shell, {copied}, 0s); };
     return step;
 }
@@ -107,6 +111,7 @@ Step startVmStep(const NodeName &node, const QString &id)
 {
     const Command start = commandLine({u"qm"_s, u"start"_s, id});
     return stepWithStateTests({.title = Message::tr("Start guest %1", {id}),
+                               .copies = CopyEffects::none(),
                                .timeout = 2min,
                                .safeState = {Message::tr("guest %1 runs on %2", {id, node.text()}),
                                              previewOn(node, start)},

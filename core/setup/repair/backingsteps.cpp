@@ -66,7 +66,9 @@ std::vector<Step> logicalVolumeSteps(const DiskReplacement &replacement)
     if (replacement.initializesDisk) {
         const QStringList arguments{group, disk.device};
         const Step create = stepWithStateTests(
-            {.title = Message::tr("Create the volume group %1", {group}), .timeout = 2min},
+            {.title = Message::tr("Create the volume group %1", {group}),
+             .copies = CopyEffects::none(),
+             .timeout = 2min},
             {{node, visibleScript(recreateGroupScript, arguments + tagArguments(group))}},
             {{node, visibleScript(R"(pvs --noheadings -o vg_name "$2" | grep -wF "$1")", arguments),
               Message::tr("%1 on %2 is not in the volume group.", {disk.device, node.text()})}});
@@ -77,6 +79,7 @@ std::vector<Step> logicalVolumeSteps(const DiskReplacement &replacement)
                                     QString::number(volume.requiredMebibytes())};
         steps.push_back(stepWithStateTests(
             {.title = Message::tr("Create %1 on %2", {volume.device, node.text()}),
+             .copies = CopyEffects::none(),
              .timeout = 2min},
             {{node, visibleScript(recreateVolumeScript, arguments + tagArguments(group))}},
             {blockDeviceTest(node, volume.device)}));
@@ -101,6 +104,7 @@ Step partitionStep(const DiskReplacement &replacement)
     return withUnusedDiskCheck(
         node, disk,
         stepWithStateTests({.title = Message::tr("Partition %1 on %2", {disk.device, node.text()}),
+                            .copies = CopyEffects::none(),
                             .timeout = 3min},
                            {{node, visibleScript(repartitionScript, arguments)}}, tests));
 }
@@ -137,6 +141,7 @@ std::vector<Step> backingFilterSteps(const SetupState &state, const DiskReplacem
         !patterns.isEmpty() && !after.isEmpty())
         steps.push_back(writeStep({node, u"/etc/lvm/lvm.conf"_s, after}, before));
     steps.push_back(readOnlyStep({.title = Message::tr("Check that LVM ignores the new disk"),
+                                  .copies = CopyEffects::none(),
                                   .preview = preview.join(u'\n'),
                                   .timeout = 2min},
                                  [tests](Shell &shell) { return awaitTests(shell, tests, 0s); }));
@@ -151,6 +156,7 @@ Step resourceFileStep(const NodeName &node, const SurveyedVolume &volume,
     Step step = stepWithStateTests(
         {.title
          = Message::tr("Change the disk of %1 in %2 on %3", {volume.target, path, node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 2min},
         {{node, visibleScript(installResourceScript, {path, change.resource})}},
         {{node,

@@ -66,18 +66,11 @@ bool canShareDisk(const VolumeReplacement &first, const VolumeReplacement &secon
     return layoutOf(first) != BackingKind::LogicalVolume || groupOf(first) == groupOf(second);
 }
 
-// This can be detected only while the old disk is readable. DRBD connects a diskless node without
-// comparing its data.
-bool hasUnreplicatedWrites(const VolumeReplacement &volume)
-{
-    const DataGeneration &old = volume.failed.generation;
-    return old.hasData() && !volume.good.generation.descendsFrom(old);
-}
-
 class ReplacementPlanner
 {
 public:
-    ReplacementPlanner(const SetupState &state, const NodeName &node, StageReport &report)
+    ReplacementPlanner(const SetupState &state, const NodeName &node, const QStringList &postponed,
+                       StageReport &report)
         : m_survey(state.of(node)), m_report(report), m_node(node.text()),
           m_peer(state.spec.peerOf(node).name.text())
     {
@@ -85,7 +78,11 @@ public:
         m_result.peer = state.spec.peerOf(node).name;
         m_result.chosenDisk = state.spec.node(node).settings[newDiskSetting()];
         m_result.newDisk = surveyedNewDisk(m_survey);
-        selectVolumes(failedVolumesOf(state, node));
+        QList<VolumeReplacement> failed = failedVolumesOf(state, node);
+        failed.removeIf([&postponed](const VolumeReplacement &volume) {
+            return postponed.contains(volume.failed.resource());
+        });
+        selectVolumes(failed);
     }
 
     DiskReplacement planReplacement()
@@ -163,7 +160,7 @@ void ReplacementPlanner::checkVolume(const VolumeReplacement &volume)
                                           "may hold the only good data.",
                                           {m_peer, failed.target, m_node}));
     m_report.note("replace.source",
-                  Message::tr("%1 holds the good copy of %2: UpToDate, data generation %3.",
+                  Message::tr("%2 will be copied from %1, which has data generation %3.",
                               {m_peer, failed.target, good.generation.current()}));
     if (!failed.hasInternalMetadata)
         m_report.block(
@@ -171,11 +168,6 @@ void ReplacementPlanner::checkVolume(const VolumeReplacement &volume)
             Message::tr("%1 has external metadata. Replace its disk by hand.", {failed.target}));
     if (!failed.isConnected())
         checkDisconnected(volume);
-    else if (hasUnreplicatedWrites(volume))
-        m_report.block("replace.newer",
-                       Message::tr("The old disk of %1 has writes to %2 that %3 never received. "
-                                   "Recover the data you need, then remove that disk.",
-                                   {m_node, failed.target, m_peer}));
     if (!volume.reusesBacking)
         return;
     requireSize(volume.device, failed.backingSize, volume.requiredSize());
@@ -189,11 +181,12 @@ void ReplacementPlanner::checkDisconnected(const VolumeReplacement &volume)
 {
     const SurveyedVolume &failed = volume.failed;
     const QString resource = failed.resource();
-    if (failed.state.role == Role::Primary || hasUnreplicatedWrites(volume))
-        return m_report.block("replace.newer",
-                              Message::tr("%1 may have written data to %2 that %3 never received. "
-                                          "Keep the old disk, and reconnect the resource first.",
-                                          {m_node, resource, m_peer}));
+    if (failed.state.role == Role::Primary)
+        return m_report.block(
+            "replace.primary",
+            Message::tr("%1 is Primary on %2 without a disk or a connection. Stop "
+                        "its guests, and make it Secondary first.",
+                        {resource, m_node}));
     if (volume.good.state.connection == DrbdConnection::StandAlone)
         m_report.block(
             "replace.standalone",
@@ -215,10 +208,8 @@ void ReplacementPlanner::checkDisconnected(const VolumeReplacement &volume)
                                        "Bring it back online first.",
                                        {m_node}));
     }
-    m_report.warn("replace.disconnected",
-                  Message::tr("%1 is disconnected, so writes that reached only the failed disk "
-                              "cannot be detected. It will be started as Secondary on %2.",
-                              {resource, m_node}));
+    m_report.note("replace.disconnected",
+                  Message::tr("%1 will be started as Secondary on %2.", {resource, m_node}));
 }
 
 void ReplacementPlanner::placeVolumes()
@@ -366,7 +357,8 @@ QList<VolumeReplacement> DiskReplacement::volumesToCreate() const
 }
 
 // If both nodes have a failed disk, the node that has a new disk is repaired first.
-DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report)
+DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report,
+                                  const QStringList &postponed)
 {
     QList<NodeName> nodes = state.spec.nodeNames();
     if (!state.spec.nodes[1].settings[newDiskSetting()].isEmpty()
@@ -381,7 +373,7 @@ DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report)
             report.note("replace.side",
                         Message::tr("No disk has failed on %1, so its disk %2 will not be changed.",
                                     {peer.name.text(), unused}));
-        return ReplacementPlanner(state, node, report).planReplacement();
+        return ReplacementPlanner(state, node, postponed, report).planReplacement();
     }
     return {};
 }

@@ -31,8 +31,10 @@ struct DiskReplacement {
     QList<VolumeReplacement> volumesToCreate() const;
 };
 
-// Adds the evidence and the blockers to `report`.
-DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report);
+// Adds the evidence and the blockers to `report`. The `postponed` resources are left for a later
+// plan.
+DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report,
+                                  const QStringList &postponed = {});
 
 // "group/volume" for /dev/group/volume or /dev/mapper/group-volume; otherwise empty.
 QString logicalVolumeOf(const QString &device);

@@ -19,7 +19,8 @@ rm -f /var/run/binome-fence-peer.lock)sh";
 Step protectHandlerLockStep(const NodeName &node)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Update the DRBD handlers on %1", {node.text()})},
+        {.title = Message::tr("Update the DRBD handlers on %1", {node.text()}),
+         .copies = CopyEffects::none()},
         {{node, visibleScript(protectLockScript)}},
         {{node, visibleScript("grep '^umask 077' /usr/local/sbin/binome-fence-peer"),
           Message::tr("%1 was not changed.", {QStringLiteral("binome-fence-peer")})}});

@@ -3,6 +3,7 @@
 #include "core/setup/repair/replacediskstage.h"
 
 #include "core/action/steps/steps.h"
+#include "core/model/health/writeloss.h"
 #include "core/setup/repair/backingsteps.h"
 #include "core/setup/repair/resyncsteps.h"
 
@@ -70,7 +71,8 @@ void planDiskReplacement(const StageRequest &request, ActionPlan &plan)
 {
     const SetupState &state = request.state;
     StageReport checked;
-    const DiskReplacement replacement = diskReplacementOf(state, checked);
+    const QStringList postponed = postponeLosses(state, request.snapshot, plan);
+    const DiskReplacement replacement = diskReplacementOf(state, checked, postponed);
     plan.changes.dataUnpredicted = true;
     if (replacement.volumes.isEmpty()) {
         plan.title = Message::tr("Wait for the resync to finish");
@@ -78,7 +80,7 @@ void planDiskReplacement(const StageRequest &request, ActionPlan &plan)
         return;
     }
     plan.title = Message::tr("Replace the failed disk of %1", {replacement.node.text()});
-    plan.steps = newVolumeSteps(state, plan);
+    plan.steps = newVolumeSteps(state, postponed, plan);
     append(plan.steps, runningResyncSteps(state));
     for (const VolumeReplacement &volume : replacement.volumes)
         plan.steps.push_back(
@@ -86,10 +88,40 @@ void planDiskReplacement(const StageRequest &request, ActionPlan &plan)
 }
 } // namespace
 
-std::vector<Step> newVolumeSteps(const SetupState &state, ActionPlan &plan)
+QStringList postponeLosses(const SetupState &state, const ClusterSnapshot &snapshot,
+                           ActionPlan &plan)
 {
     StageReport checked;
     const DiskReplacement replacement = diskReplacementOf(state, checked);
+    // A disk is partitioned only once.
+    if (replacement.layout == BackingKind::Partition)
+        return {};
+    const QList<VolumeCopies> copies = copiesOf(snapshot);
+    QMap<QString, WriteLoss> losses;
+    bool repairsOthers = false;
+    for (const VolumeReplacement &volume : replacement.volumes) {
+        const QString resource = volume.failed.resource();
+        const QList<WriteLoss> lost = lossesOf(
+            CopyEffects::erases(replacement.node, {.volumes = {resource}}), copies, snapshot);
+        if (lost.isEmpty())
+            repairsOthers = true;
+        else
+            losses.insert(resource, lost.first());
+    }
+    if (!repairsOthers)
+        return {};
+    for (const auto &[resource, loss] : losses.asKeyValueRange())
+        warn(plan, "replace.postponed",
+             Message::tr("%1 is left for a separate plan, because %2.",
+                         {resource, MessageList{lossText(loss)}}));
+    return losses.keys();
+}
+
+std::vector<Step> newVolumeSteps(const SetupState &state, const QStringList &postponed,
+                                 ActionPlan &plan)
+{
+    StageReport checked;
+    const DiskReplacement replacement = diskReplacementOf(state, checked, postponed);
     setReplacementConfirmation(replacement, plan);
     std::vector<Step> steps;
     for (const Step &step : backingSteps(state, replacement, plan))

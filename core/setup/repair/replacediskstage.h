@@ -8,6 +8,11 @@ namespace Core
 {
 // Rebuilds the DRBD volumes of a failed disk on a new one, while the guests keep running.
 Stage replaceDiskStage();
+// The resources whose copy would lose writes, if others can be repaired before the user decides on
+// that loss. Adds a warning for each to `plan`.
+QStringList postponeLosses(const SetupState &state, const ClusterSnapshot &snapshot,
+                           ActionPlan &plan);
 // Its steps up to the start of the copy. Also sets the confirmation of `plan`.
-std::vector<Step> newVolumeSteps(const SetupState &state, ActionPlan &plan);
+std::vector<Step> newVolumeSteps(const SetupState &state, const QStringList &postponed,
+                                 ActionPlan &plan);
 } // namespace Core

@@ -77,6 +77,7 @@ Step attachStep(const DiskReplacement &replacement, const QList<VolumeReplacemen
     Step step
         = stepWithStateTests({.title = Message::tr("Copy %1 from %2 to the new disk of %3",
                                                    {name, replacement.peer.text(), node.text()}),
+                              .copies = CopyEffects::erases(node, {.volumes = {name}}),
                               .timeout = 2min},
                              {{node, attach}}, tests);
     for (const VolumeReplacement &volume : volumes)

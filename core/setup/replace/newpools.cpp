@@ -136,6 +136,7 @@ Step importPoolStep(const NewNode &node, const QString &pool)
     const QString guid = poolFacts(node.survey(), "zpool-importable", pool).value(0);
     return stepWithStateTests(
         {.title = Message::tr("Import the pool %1 on %2", {pool, node.name.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 15min},
         {{node.name,
           commandLine({u"zpool"_s, u"import"_s, u"-f"_s, u"-d"_s, u"/dev/disk/by-id"_s, guid})}},
@@ -146,7 +147,8 @@ Step importPoolStep(const NewNode &node, const QString &pool)
 Step createDatasetStep(const NodeName &node, const QString &dataset)
 {
     return stepWithStateTests(
-        {.title = Message::tr("Create the dataset %1 on %2", {dataset, node.text()})},
+        {.title = Message::tr("Create the dataset %1 on %2", {dataset, node.text()}),
+         .copies = CopyEffects::none()},
         {{node, commandLine({u"zfs"_s, u"create"_s, u"-p"_s, dataset})}},
         {{node, commandLine({u"zfs"_s, u"list"_s, dataset}),
           Message::tr("%1 does not report the change yet", {node.text()})}});

@@ -82,6 +82,7 @@ Step revokeRootKeyStep(const NewNode &node)
     const Command revoke = visibleScript(revokeRootKeyScript, {node.name.text()});
     return selfVerifyingStep(
         {.title = Message::tr("Revoke the SSH key of the old %1", {node.name.text()}),
+         .copies = CopyEffects::none(),
          .preview = previewOn(node.name, read) + u'\n' + previewOn(node.survivor, revoke)},
         [read, revoke, from = node.name, on = node.survivor](Shell &shell) {
             return runChecked(shell, from, read).and_then([&](const CommandOutput &keys) {
@@ -109,6 +110,7 @@ Step renewNodeKeysStep(const NewNode &node)
     return stepWithStateTests(
         {.title
          = Message::tr("Renew the keys of %1, and test SSH in both directions", {node.name.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 3min},
         {{node.name, renew}}, logins);
 }

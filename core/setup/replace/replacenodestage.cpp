@@ -125,7 +125,7 @@ void planNewNodeFenceTest(const NewNode &node, ActionPlan &plan)
         plan.steps.erase(plan.steps.begin());
 }
 
-void planCopyToNewNode(const NewNode &node, ActionPlan &plan)
+void planCopyToNewNode(const NewNode &node, const ClusterSnapshot &snapshot, ActionPlan &plan)
 {
     SetupState state = withoutStandby(node);
     std::vector<Step> steps;
@@ -135,14 +135,17 @@ void planCopyToNewNode(const NewNode &node, ActionPlan &plan)
         state.surveys[node.name].facts[u"current-lvm-conf"_s]
             = QStringList{QString::fromLatin1(withGuestVolumesHidden(conf).toBase64())};
     }
+    const QStringList postponed = postponeLosses(state, snapshot, plan);
     if (needsNewVolumes(node))
-        append(steps, newVolumeSteps(state, plan));
+        append(steps, newVolumeSteps(state, postponed, plan));
     plan.title = Message::tr("Copy the data to %1", {node.name.text()});
     plan.changes.dataUnpredicted = true;
     plan.steps = steps;
     plan.steps.push_back(endStandbyUnderHoldStep(node));
-    for (const SurveyedVolume &volume : surveyedVolumes(node.source()))
-        plan.steps.push_back(awaitBothUpToDateStep(node.name, node.survivor, volume.target));
+    for (const SurveyedVolume &volume : surveyedVolumes(node.source())) {
+        if (!postponed.contains(volume.resource()))
+            plan.steps.push_back(awaitBothUpToDateStep(node.name, node.survivor, volume.target));
+    }
 }
 
 void planNewNodeAdmission(const NewNode &node, ActionPlan &plan)
@@ -166,7 +169,7 @@ void planNodeReplacement(const StageRequest &request, ActionPlan &plan)
     case ReplacementPhase::TestFencing:
         return planNewNodeFenceTest(node, plan);
     case ReplacementPhase::Copy:
-        return planCopyToNewNode(node, plan);
+        return planCopyToNewNode(node, request.snapshot, plan);
     case ReplacementPhase::Admit:
         return planNewNodeAdmission(node, plan);
     }

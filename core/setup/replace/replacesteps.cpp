@@ -38,6 +38,7 @@ Step holdNewSystemStep(const NewNode &node)
         commands.append({node.survivor, *hold});
     return stepWithStateTests(
         {.title = Message::tr("Hold %1, so that it takes no guest", {node.name.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 2min},
         commands,
         {{node.survivor, visibleScript(hasConstraintScript, {holdIdPrefix(NodeHold::NewSystem)}),
@@ -49,6 +50,7 @@ Step activateVolumesStep(const NodeName &node)
 {
     return stepWithStateTests(
         {.title = Message::tr("Activate any existing volumes on %1", {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 2min},
         {{node, visibleScript("vgchange --activate ay")}}, {});
 }
@@ -123,6 +125,7 @@ Step copySharedFilesStep(const NewNode &node)
     };
     return {
         {.title = Message::tr("Copy the cluster's files from %1 to %2", {from.text(), to.text()}),
+         .copies = CopyEffects::none(),
          .preview = preview.join(u'\n'),
          .timeout = 10min},
         forEachFile(write),
@@ -151,7 +154,9 @@ Step endStandbyUnderHoldStep(const NewNode &node)
 {
     const QString &name = node.name.text();
     Step step = stepWithStateTests(
-        {.title = Message::tr("End the standby of %1, which stays held", {name}), .timeout = 5min},
+        {.title = Message::tr("End the standby of %1, which stays held", {name}),
+         .copies = CopyEffects::returns(node.name),
+         .timeout = 5min},
         {{node.survivor, commandLine({u"crm_standby"_s, u"--node"_s, name, u"--delete"_s})}},
         {{node.survivor, visibleScript(isNotInStandbyScript, {name}),
           Message::tr("%1 is still in standby or in maintenance mode", {name})}});
@@ -170,6 +175,7 @@ Step relaxHoldStep(const NewNode &node)
     commands.append({node.survivor, commandLine({u"crm_resource"_s, u"--wait"_s})});
     return stepWithStateTests(
         {.title = Message::tr("Let Pacemaker probe its resources on %1", {node.name.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 15min},
         commands,
         {{node.survivor, visibleScript(lacksConstraintScript, {holdIdPrefix(NodeHold::NewSystem)}),
@@ -186,6 +192,7 @@ Step finishRestorationStep(const NodeName &node)
     };
     return requireReply(
         {{.title = Message::tr("Allow guests on %1", {node.text()}),
+          .copies = CopyEffects::startsWaiting(node),
           .preview = previewOf(releaseHoldCommand(NodeHold::Returning)),
           .timeout = 30min,
           .safeState

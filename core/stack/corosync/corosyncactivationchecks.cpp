@@ -151,6 +151,7 @@ Step verifyCmapValuesStep(const NodeName &node, const QMap<QString, QString> &va
 {
     return watchStep(
         {.title = Message::tr("Check that corosync on %1 has loaded the changes", {node.text()}),
+         .copies = CopyEffects::none(),
          .preview = u"corosync-cmapctl -g "_s + values.keys().join(u' '),
          .timeout = 10s,
          .mayStopWatching = true},
@@ -236,6 +237,7 @@ Step membershipStep(const CorosyncDraft &draft)
     };
     const auto settle = std::max(detectionTime(draft.running), detectionTime(draft.conf)) + 1s;
     return watchStep({.title = Message::tr("Check the members and votes on each node"),
+                      .copies = CopyEffects::none(),
                       .preview = u"corosync-quorumtool -s"_s,
                       .timeout = std::chrono::ceil<std::chrono::seconds>(settle) + 10s,
                       .mayStopWatching = true},
@@ -280,6 +282,7 @@ Step nodeCheckStep(const CorosyncDraft &draft)
     };
     return readOnlyStep(
         {.title = Message::tr("Check the corosync version, key and SBD on each node"),
+         .copies = CopyEffects::none(),
          .preview = u"corosync -v"_s},
         check);
 }

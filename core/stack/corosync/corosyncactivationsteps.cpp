@@ -27,7 +27,7 @@ Step checkFileUnchangedStep(const CorosyncDraft &draft, const NodeName &node)
     const std::optional<ConfigFile> &file = machineOf(draft.snapshot, node).configFile.value;
     const QByteArrayList expected{file ? file->sha256 : QByteArray(), sha256Of(draft.request.text)};
     const StepInfo info{Message::tr("Check that the files on %1 are unchanged", {node.text()}),
-                        QStringLiteral("sha256sum ") + path};
+                        CopyEffects::none(), QStringLiteral("sha256sum ") + path};
     return readOnlyStep(info, [=](Shell &on) -> Expected<void> {
         const Expected<QByteArray> sum = fileChecksumOn(on, node, path);
         if (!sum)
@@ -59,6 +59,7 @@ Step testConfigStep(const CorosyncDraft &draft, const NodeName &node)
     command.shownAs = QStringLiteral("corosync -t -c ") + path;
     Step step
         = fileStep({.title = Message::tr("Test the new file with corosync on %1", {node.text()}),
+                    .copies = CopyEffects::none(),
                     .leftOnCancel = Message::tr(
                         "The test file %1 may remain on %2. It is unused and can be deleted",
                         {path, node.text()})},
@@ -98,6 +99,7 @@ Step installConfigStep(const CorosyncDraft &draft, const NodeName &node)
                         pathOn(draft, node, draft.files.local) + QStringLiteral(".before")});
     command.shownAs = QStringLiteral("mv %1 %2").arg(tested, path);
     return fileStep({.title = Message::tr("Install the new file on %1", {node.text()}),
+                     .copies = CopyEffects::none(),
                      .timeout = reloadTimeout,
                      .pointOfNoReturn = true},
                     command, {node, path, sha256Of(draft.request.text)}, FileCheck::UntilSeen);
@@ -157,6 +159,7 @@ SafeState rolledBackSafeState(const CorosyncDraft &draft)
 Step reloadStep(const NodeName &node)
 {
     return commandStep({.title = Message::tr("Reload the corosync configuration on all nodes"),
+                        .copies = CopyEffects::none(),
                         .timeout = reloadTimeout,
                         .pointOfNoReturn = true},
                        node,

@@ -49,6 +49,7 @@ Step restartUnitStep(const NodeName &node, const QString &unit)
     restart.timeout = 2min;
     return onlyIf(keepsQuorum,
                   commandStep({.title = Message::tr("Restart %1 on %2", {unit, node.text()}),
+                               .copies = CopyEffects::none(),
                                .timeout = 3min,
                                .pointOfNoReturn = true},
                               node, restart, daemonsRestartedCondition(node)));
@@ -78,6 +79,7 @@ Step restartCorosyncStep(const UpdateStack &stack, const NodeName &node)
     return nestedVerbsStep(
         stack,
         {.title = Message::tr("Restart %1 on %2", {u"corosync"_s, node.text()}),
+         .copies = CopyEffects::restarts(node),
          .preview = u"systemctl stop corosync; "_s + previewOf(startCorosyncCommand()),
          .safeState
          = {Message::tr("%1 is in the cluster", {node.text()}),
@@ -110,11 +112,13 @@ ActionPlan restartAfterDrain(ActionPlan drain, const ActionPlan &checked, const 
     drain.steps.push_back(nestedVerbsStep(
         stack,
         {.title = Message::tr("Return %1 to service", {node.text()}),
+         .copies = CopyEffects::none(),
          .preview = stack.leaveMaintenance.arg(node.text())},
         {{VerbKind::EndMaintenance, node}},
         [&stack, node](const ClusterSnapshot &now) { return checkInService(stack, node, now); }));
     drain.steps.push_back(
         watchStep({.title = Message::tr("Wait until the data is in sync and Failover is ready"),
+                   .copies = CopyEffects::none(),
                    .preview = u"binomectl status"_s,
                    .timeout = updateResyncTimeout,
                    .mayStopWatching = true},

@@ -73,8 +73,8 @@ Expected<void> startUnlessJoined(Shell &shell, const NodeName &node, const Condi
         });
         if (joined || !shell.sleepFor(1s))
             return joined;
-        if (Expected<void> safe
-            = checkGuestStarts(shell, {.starts = {.haGuests = true, .on = node}});
+        if (Expected<void> safe = checkGuestStarts(
+                shell, {.copies = CopyEffects::none(), .starts = {.haGuests = true, .on = node}});
             !safe)
             return safe;
         const Command start = startAfterBootCommand(*shell.latestSnapshot());
@@ -129,6 +129,7 @@ Step rejoinAfterBootStep(const NodeName &node, const Condition &hasJoined,
 {
     return watchStep(
         {.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
+         .copies = CopyEffects::returns(node) + CopyEffects::startsWaiting(node),
          .preview = previewOf(startAfterBootCommand(snapshot)),
          .timeout = bootTimeout,
          .mayStopWatching = true},

@@ -9,10 +9,11 @@
 
 namespace Core
 {
-Step managerStep(const NodeName &on, Message title, const Command &command, Condition condition,
-                 std::chrono::seconds timeout)
+Step managerStep(const NodeName &on, Message title, const CopyEffects &copies,
+                 const Command &command, Condition condition, std::chrono::seconds timeout)
 {
     return commandStep({.title = std::move(title),
+                        .copies = copies,
                         .timeout = timeout,
                         .pointOfNoReturn = true,
                         .mayStopWatching = true},

@@ -10,8 +10,8 @@ namespace Core
 {
 // A step for a command that the manager accepts at once and executes asynchronously. Waits up to
 // `timeout` for the condition.
-Step managerStep(const NodeName &on, Message title, const Command &command, Condition condition,
-                 std::chrono::seconds timeout);
+Step managerStep(const NodeName &on, Message title, const CopyEffects &copies,
+                 const Command &command, Condition condition, std::chrono::seconds timeout);
 
 // Checks that guests which the manager starts on the node will find their data there. If they may
 // not, an administrator must type `name` and give a reason.

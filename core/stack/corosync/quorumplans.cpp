@@ -37,6 +37,7 @@ std::vector<Step> qdeviceRemovalSteps(const NodeName &node)
 {
     const Step stop
         = commandStep({.title = Message::tr("Stop corosync-qdevice on %1", {node.text()}),
+                       .copies = CopyEffects::none(),
                        .timeout = voteChangeTimeout,
                        .pointOfNoReturn = true},
                       node, {u"systemctl"_s, {u"stop"_s, u"corosync-qdevice"_s}},
@@ -44,8 +45,9 @@ std::vector<Step> qdeviceRemovalSteps(const NodeName &node)
                           node, isQdeviceStopped,
                           Message::tr("corosync-qdevice is still running on %1", {node.text()})));
     const Step removeVote = commandStep(
-        Message::tr("Remove the QDevice vote from the running configuration"), node,
-        {u"corosync-cmapctl"_s, {u"-s"_s, u"quorum.device.votes"_s, u"u32"_s, u"0"_s}});
+        {.title = Message::tr("Remove the QDevice vote from the running configuration"),
+         .copies = CopyEffects::none()},
+        node, {u"corosync-cmapctl"_s, {u"-s"_s, u"quorum.device.votes"_s, u"u32"_s, u"0"_s}});
     return {stop, requireReply(removeVote)};
 }
 
@@ -54,6 +56,7 @@ Step reloadVotesStep(const NodeName &node)
     const auto isNotForced = [](const Machine &machine) { return !isQuorumForced(machine); };
     return commandStep(
         {.title = Message::tr("Reload the votes from corosync.conf"),
+         .copies = CopyEffects::none(),
          .timeout = voteChangeTimeout,
          .pointOfNoReturn = true},
         node, {u"corosync-cfgtool"_s, {u"-R"_s}},
@@ -66,6 +69,7 @@ Step startQdeviceStep(const NodeName &node)
     const auto isRunning = [](const Machine &machine) { return !isQdeviceStopped(machine); };
     return commandStep(
         {.title = Message::tr("Start corosync-qdevice on %1", {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = voteChangeTimeout},
         node, {u"systemctl"_s, {u"restart"_s, u"corosync-qdevice"_s}},
         corosyncStateCondition(

@@ -39,8 +39,9 @@ ActionPlan withSurveys(const UpdateDraft &draft, const QList<NodeName> &nodes,
     };
     ActionPlan provisional = draft.plan;
     provisional.query = {node, packageSurveyCommand(), complete};
-    provisional.steps.push_back(
-        commandStep(Message::tr("Read the pending packages"), node, packageSurveyCommand()));
+    provisional.steps.push_back(commandStep(
+        {.title = Message::tr("Read the pending packages"), .copies = CopyEffects::none()}, node,
+        packageSurveyCommand()));
     return provisional;
 }
 
@@ -181,6 +182,7 @@ ActionPlan planSurveyedRefresh(UpdateDraft draft)
     for (const NodeName &node : std::as_const(draft.plan.touches))
         draft.plan.steps.push_back(requireReply(withPackageSourceAdvice(
             commandStep({.title = Message::tr("Refresh the package lists of %1", {node.text()}),
+                         .copies = CopyEffects::none(),
                          .timeout = 10min},
                         node, refreshListsCommand()))));
     return draft.plan;

@@ -64,6 +64,7 @@ UpdateWork withStateInErrors(const UpdateStack &stack, UpdateWork work)
 StepInfo updateStepInfo(Message title, QString preview, const NodeName &node)
 {
     return {.title = std::move(title),
+            .copies = CopyEffects::none(),
             .preview = std::move(preview),
             .timeout = updateStepTimeout,
             .isSkippable = true,
@@ -198,6 +199,7 @@ void addUpdateSteps(ActionPlan &plan, const UpdateStack &stack, const UpdateReco
             continue;
         steps.push_back(requireReply(withPackageSourceAdvice(
             commandStep({.title = Message::tr("Download the packages on %1", {turn.node.text()}),
+                         .copies = CopyEffects::none(),
                          .timeout = 1h},
                         turn.node, downloadPackagesCommand()))));
     }
@@ -240,6 +242,7 @@ Step removeUpdateRecordStep(const QList<NodeName> &nodes)
         return removed;
     };
     return requireReply({{.title = Message::tr("Remove the progress record from the nodes"),
+                          .copies = CopyEffects::none(),
                           .preview = previewOf(removeUpdateRecordCommand())},
                          remove,
                          [](Shell &) { return Expected<void>(); }});

@@ -218,6 +218,7 @@ void planOrderedStart(WholeClusterDraft &draft, const WholeClusterSteps &steps)
     for (const NodeName &node : std::as_const(draft.nodes))
         draft.add(
             commandStep({.title = Message::tr("Start the cluster services on %1", {node.text()}),
+                         .copies = CopyEffects::returns(node) + CopyEffects::startsWaiting(node),
                          .timeout = 5min,
                          .pointOfNoReturn = true},
                         node, steps.startServices));

@@ -32,6 +32,7 @@ Step removeConstraintStep(const PacemakerChange &change, const ExpectedState &ex
     Step step = commandStep({.title = keepOnSuccess
                                  ? Message::tr("Remove the location constraint if the move failed")
                                  : Message::tr("Remove the location constraint"),
+                             .copies = CopyEffects::none(),
                              .timeout = pacemakerTimeout,
                              .mayStopWatching = true,
                              .isRecoveryStep = true},
@@ -50,12 +51,14 @@ Step removeConstraintStep(const PacemakerChange &change, const ExpectedState &ex
 void addSteps(ActionPlan &plan, const PacemakerChange &change, const ExpectedState &expected,
               bool keepConstraint)
 {
+    const CopyEffects copies = change.copies + plannedStarts(plan.changes);
     for (const PacemakerCommand &command : change.commands) {
         if (&command == &change.commands.last())
-            plan.steps.push_back(changeStep(change.on, command, expected));
+            plan.steps.push_back(changeStep(change.on, command, copies, expected));
         else
-            plan.steps.push_back(commandStep({.title = command.title, .pointOfNoReturn = true},
-                                             change.on, command.command));
+            plan.steps.push_back(
+                commandStep({.title = command.title, .copies = copies, .pointOfNoReturn = true},
+                            change.on, command.command));
     }
     if (change.removeConstraint)
         plan.steps.push_back(removeConstraintStep(change, expected, keepConstraint));
@@ -132,10 +135,12 @@ ExpectedState simulatedState(const ChangeGoal &goal, const PacemakerTrial &trial
             .basis = trial.basis};
 }
 
-Step changeStep(const NodeName &on, const PacemakerCommand &command, const ExpectedState &expected)
+Step changeStep(const NodeName &on, const PacemakerCommand &command, const CopyEffects &copies,
+                const ExpectedState &expected)
 {
     const auto reached = std::make_shared<std::atomic_bool>(false);
     Step step = commandStep({.title = command.title,
+                             .copies = copies,
                              .timeout = pacemakerTimeout,
                              .pointOfNoReturn = true,
                              .mayStopWatching = true,

@@ -27,6 +27,7 @@ struct PacemakerChange {
     // Removes a constraint that the commands create. It always runs after a failure, and after a
     // success if the resources stay in place without the constraint.
     std::optional<Command> removeConstraint = {};
+    CopyEffects copies = CopyEffects::none(); // besides the starts that the simulation predicts
 };
 
 // Adds the steps and the query for the simulation, unless the plan is blocked.
@@ -37,5 +38,6 @@ void warnOfFailedSimulation(ActionPlan &plan, const Error &error);
 void blockIfGoalIsMissed(ActionPlan &plan, const ChangeGoal &goal, const PacemakerTrial &trial);
 ExpectedState simulatedState(const ChangeGoal &goal, const PacemakerTrial &trial);
 // A step that runs the command and waits for the end state.
-Step changeStep(const NodeName &on, const PacemakerCommand &command, const ExpectedState &expected);
+Step changeStep(const NodeName &on, const PacemakerCommand &command, const CopyEffects &copies,
+                const ExpectedState &expected);
 } // namespace Core

@@ -124,7 +124,7 @@ ActionPlan withDrainStep(ActionPlan plan, const Drain &drain, const ExpectedStat
     const Command command = drainCommand(drain.migrations,
                                          drain.staysInStandby() ? StandbyLifetime::UntilEnded
                                                                 : StandbyLifetime::UntilNodeLeaves);
-    Step step = changeStep(drain.by, {title, command}, expected);
+    Step step = changeStep(drain.by, {title, command}, plannedStarts(plan.changes), expected);
     step.info.timeout += std::chrono::duration_cast<std::chrono::seconds>(command.timeout);
     step.info.safeState = drain.safeState;
     step.recover = [drain](Shell &shell) { return undoDrain(shell, drain); };

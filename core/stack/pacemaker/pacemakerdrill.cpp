@@ -48,6 +48,7 @@ DrillMethod pacemakerDrillMethod(ActionPlan &plan, const Verb &verb,
     method.statusCommand = u"crm_mon -1"_s;
     method.recovery.push_back(
         {{.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
+          .copies = CopyEffects::none(),
           .preview = previewOf(joinCommand()),
           .timeout = bootTimeout,
           .mayStopWatching = true,

@@ -7,6 +7,7 @@
 #include "core/action/steps/verbtable.h"
 #include "core/model/facts/firstof.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/pacemaker/oldercopy.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
 #include "core/stack/pacemaker/pacemakermove.h"
 #include "core/stack/pacemaker/pacemakerplacement.h"
@@ -107,7 +108,11 @@ QList<GuestView> runningGuestsIn(const QString &name, const ResourceDraft &draft
 void planResourceStop(ResourceDraft &draft)
 {
     draft.requireTypedName(draft.name);
-    if (!draft.any(isActive))
+    // A resource that waits for its data would start by itself later.
+    const auto mayStart = [](const PacemakerResource &resource) {
+        return resource.active || resource.target != PacemakerRole::Stopped;
+    };
+    if (!draft.any(mayStart))
         return draft.block("service.state", Message::tr("%1 is already stopped", {draft.name}),
                            "P22");
     // crm_simulate does not simulate the fencer, so it cannot predict the effect on a failover.
@@ -159,8 +164,15 @@ void planResourceStart(ResourceDraft &draft)
         };
         return std::ranges::any_of(resourcesNamed(name, status), works) ? Message() : why;
     };
-    draft.change(QT_TRANSLATE_NOOP("Core", "Start %1 through Pacemaker"),
-                 setMetaCommand(draft.name, u"target-role"_s, u"Started"_s), goal);
+    const char *title = QT_TRANSLATE_NOOP("Core", "Start %1 through Pacemaker");
+    const Command start = setMetaCommand(draft.name, u"target-role"_s, u"Started"_s);
+    const GuestView guest = guestWithId(draft.verb.vmid, draft.snapshot).value_or(GuestView());
+    if (const QList<AwaitedCopy> awaited = awaitedCopiesOf(guest, copiesOf(draft.snapshot));
+        !awaited.isEmpty())
+        planStartOnOlderCopies(draft, guest, awaited, draft.by,
+                               {message(title, {draft.name}), start});
+    else
+        draft.change(title, start, goal);
 }
 
 // A group moves as a whole, and for a promotable clone the promoted role moves.
@@ -236,7 +248,7 @@ void planResourceCleanup(ResourceDraft &draft)
     draft.add(changeStep(draft.by,
                          {Message::tr("Clean up the failures of %1", {draft.name}),
                           crmResourceCommand(draft.name, {u"--cleanup"_s})},
-                         {.goal = goal}));
+                         CopyEffects::startsWaiting(), {.goal = goal}));
 }
 
 void planUnmanageResource(ResourceDraft &draft)

@@ -126,7 +126,7 @@ ActionPlan planMaintenanceMode(const Verb &verb, const ClusterSnapshot &snapshot
         by,
         arms ? Message::tr("Take Pacemaker out of maintenance mode")
              : Message::tr("Put Pacemaker into maintenance mode"),
-        QStringLiteral("crm_attribute"),
+        arms ? CopyEffects::startsWaiting() : CopyEffects::none(), QStringLiteral("crm_attribute"),
         QStringList{QStringLiteral("--type"), QStringLiteral("crm_config"),
                     QStringLiteral("--name"), QStringLiteral("maintenance-mode")}
             + (arms ? QStringList{QStringLiteral("--delete")}

@@ -85,13 +85,14 @@ void planStonith(NodeDraft &draft)
               const std::optional<QDateTime> cut = lastFencedAt(node, now);
               return cut && cut != before;
           };
-    draft.add(pacemakerStep(
-        by, Message::tr("Fence %1 through Pacemaker", {draft.node().text()}),
-        QStringLiteral("stonith_admin"), {QStringLiteral("--reboot"), draft.node().text()},
-        conditionFrom(
-            isNewlyFenced,
-            Message::tr("no device has confirmed the fencing of %1 yet", {draft.node().text()})),
-        fencingTimeout));
+    draft.add(
+        pacemakerStep(by, Message::tr("Fence %1 through Pacemaker", {draft.node().text()}),
+                      CopyEffects::resets(draft.node()), QStringLiteral("stonith_admin"),
+                      {QStringLiteral("--reboot"), draft.node().text()},
+                      conditionFrom(isNewlyFenced,
+                                    Message::tr("no device has confirmed the fencing of %1 yet",
+                                                {draft.node().text()})),
+                      fencingTimeout));
 }
 
 // ---- corosync and Pacemaker of one node
@@ -132,7 +133,9 @@ void planNodeJoin(NodeDraft &draft)
         return reportedState && reportedState->online && pacemakerStatusOn(node, now);
     };
     const Step start = managerStep(
-        draft.node(), Message::tr("Start corosync and Pacemaker on %1", name), joinCommand(),
+        draft.node(), Message::tr("Start corosync and Pacemaker on %1", name),
+        CopyEffects::returns(draft.node()) + CopyEffects::startsWaiting(draft.node()),
+        joinCommand(),
         conditionFrom(isMember, Message::tr("%1 has not joined the cluster yet", name)),
         pacemakerTimeout);
     draft.add(withQdeviceVoteCheck(draft.node(), start));
@@ -172,14 +175,16 @@ void planNodeLeave(NodeDraft &draft)
         const auto isPacemakerDown
             = [node](const ClusterSnapshot &now) { return !pacemakerStatusOn(node, now); };
         expectLoss(draft.plan, guests);
-        return draft.add(managerStep(node, title, pacemakerServiceCommand(leaveScript),
+        return draft.add(managerStep(node, title, CopyEffects::evacuates(node),
+                                     pacemakerServiceCommand(leaveScript),
                                      conditionFrom(isPacemakerDown, stillSeen), pacemakerTimeout));
     }
     const auto hasLeft = [node, stillSeen](const PacemakerStatus &status) {
         const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
         return member && member->online ? stillSeen : Message();
     };
-    draft.add(changeStep(node, {title, pacemakerServiceCommand(leaveScript)}, {.goal = hasLeft}));
+    draft.add(changeStep(node, {title, pacemakerServiceCommand(leaveScript)},
+                         CopyEffects::evacuates(node), {.goal = hasLeft}));
     draft.plan = withUndoOnFailure(std::move(draft.plan), undoLeave,
                                    {.kind = VerbKind::JoinCluster, .node = node}, draft.snapshot);
     draft.plan = withDrainFirst(std::move(draft.plan), draft.verb, draft.snapshot);
@@ -212,13 +217,14 @@ void planConfirmFencing(NodeDraft &draft)
     const auto isSettled = [node = draft.node()](const ClusterSnapshot &now) {
         return pacemakerEntryOf(node, now) && !isUnclean(node, now);
     };
-    draft.add(pacemakerStep(
-        by, Message::tr("Confirm to Pacemaker that %1 is off", {draft.node().text()}),
-        QStringLiteral("stonith_admin"), {QStringLiteral("--confirm"), draft.node().text()},
-        conditionFrom(
-            isSettled,
-            Message::tr("Pacemaker is still waiting for %1 to be fenced", {draft.node().text()})),
-        fencingTimeout));
+    draft.add(
+        pacemakerStep(by, Message::tr("Confirm to Pacemaker that %1 is off", {draft.node().text()}),
+                      CopyEffects::failsOver(draft.node()), QStringLiteral("stonith_admin"),
+                      {QStringLiteral("--confirm"), draft.node().text()},
+                      conditionFrom(isSettled,
+                                    Message::tr("Pacemaker is still waiting for %1 to be fenced",
+                                                {draft.node().text()})),
+                      fencingTimeout));
 }
 
 constexpr VerbRow<NodeDraft> nodeVerbs[] = {

@@ -58,6 +58,7 @@ std::optional<Step> pacemakerHoldStep(const NodeName &node, const ClusterSnapsho
     return onlyIf(
         isEmpty,
         commandStep({.title = Message::tr("Hold %1, so that it takes no guest", {node.text()}),
+                     .copies = CopyEffects::none(),
                      .timeout = 2min,
                      .leftOnCancel = Message::tr("%1 stays held", {node.text()})},
                     reporterAbout(node, snapshot), *hold, isHeld));

@@ -25,11 +25,12 @@ void blockWithoutPacemaker(ActionPlan &plan)
           "rule 1");
 }
 
-Step pacemakerStep(const NodeName &on, Message title, const QString &program,
-                   const QStringList &args, Condition condition, std::chrono::seconds timeout)
+Step pacemakerStep(const NodeName &on, Message title, const CopyEffects &copies,
+                   const QString &program, const QStringList &args, Condition condition,
+                   std::chrono::seconds timeout)
 {
     const Command command{.program = program, .arguments = args, .timeout = timeout};
-    return managerStep(on, std::move(title), command, std::move(condition), timeout);
+    return managerStep(on, std::move(title), copies, command, std::move(condition), timeout);
 }
 
 std::optional<PacemakerNode> pacemakerEntryOf(const NodeName &node, const ClusterSnapshot &snapshot)

@@ -14,8 +14,9 @@ NodeName pacemakerCommandNode(const ClusterSnapshot &snapshot, const NodeName &e
 std::optional<PacemakerNode> pacemakerEntryOf(const NodeName &node,
                                               const ClusterSnapshot &snapshot);
 void blockWithoutPacemaker(ActionPlan &plan);
-Step pacemakerStep(const NodeName &on, Message title, const QString &program,
-                   const QStringList &args, Condition condition, std::chrono::seconds timeout);
+Step pacemakerStep(const NodeName &on, Message title, const CopyEffects &copies,
+                   const QString &program, const QStringList &args, Condition condition,
+                   std::chrono::seconds timeout);
 // Time limit for moving a node's resources.
 inline constexpr std::chrono::seconds pacemakerTimeout{600};
 

@@ -70,6 +70,7 @@ void stopAllResources(WholeClusterDraft &draft)
                         "rule 7");
     }
     draft.add(managerStep(by, Message::tr("Stop all resources until the next boot"),
+                          CopyEffects::none(),
                           pacemakerStopCommand(u"stop_resources"_s, online, u"--update on"_s),
                           checkResourcesStopped, pacemakerTimeout));
 }
@@ -89,6 +90,7 @@ void endStandbyUntilReboot(WholeClusterDraft &draft)
     };
     Step step
         = commandStep({.title = Message::tr("Allow resources on %1 again", {names.join(u", "_s)}),
+                       .copies = CopyEffects::startsWaiting(),
                        .timeout = pacemakerTimeout,
                        .mayStopWatching = true,
                        .runsUnattended = true},

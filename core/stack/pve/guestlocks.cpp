@@ -126,6 +126,7 @@ Step lockWaitStep(const AwaitedLocks &locks)
     return readOnlyStep(
         {.title = Message::tr("Wait for running backups and replications of %1",
                               {joinedIds(locks.guests)}),
+         .copies = CopyEffects::none(),
          .preview = u"pvenode task list --source active\npvesr status"_s,
          .timeout = std::chrono::ceil<std::chrono::seconds>(longestLockWait + 1min)},
         [locks](Shell &shell) { return awaitGuestLocks(shell, locks); });

@@ -333,7 +333,7 @@ Step haCommandStep(const NodeName &on, Message title, const QStringList &args, c
     const Command command{.program = QStringLiteral("ha-manager"),
                           .arguments = args,
                           .timeout = 30s}; // Perl starts in 0.5 s, then writes a file
-    Step step = managerStep(on, std::move(title), command, {}, timeout);
+    Step step = managerStep(on, std::move(title), CopyEffects::none(), command, {}, timeout);
     step.info.runsUnattended = true;
     const auto result = std::make_shared<std::optional<Expected<void>>>();
     step.execute = [=, send = step.execute](Shell &shell) -> Expected<void> {
@@ -355,6 +355,7 @@ Step haCommandStep(const NodeName &on, Message title, const QStringList &args, c
 Step haWatchStep(Message title, const HaGoal &goal, std::chrono::seconds timeout)
 {
     return watchStep({.title = std::move(title),
+                      .copies = CopyEffects::none(),
                       .preview = QStringLiteral("ha-manager status"),
                       .timeout = timeout,
                       .mayStopWatching = true},

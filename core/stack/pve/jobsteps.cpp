@@ -64,7 +64,8 @@ Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QSt
     const Command create
         = commandLine({u"pvesr"_s, u"create-local-job"_s, job.id, job.target.text(),
                        u"--schedule"_s, u"*/%1"_s.arg(interval.count()), u"--comment"_s, comment});
-    return stepWithStateTests({.title = Message::tr("Create the replication job %1", {job.id})},
+    return stepWithStateTests({.title = Message::tr("Create the replication job %1", {job.id}),
+                               .copies = CopyEffects::none()},
                               {{job.source, create}},
                               {{job.source, visibleScript(hasJobScript, {job.id}),
                                 Message::tr("The replication job %1 does not exist.", {job.id})}});
@@ -73,6 +74,7 @@ Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QSt
 Step runJobStep(const GuestJob &job)
 {
     return {{.title = Message::tr("Replicate guest %1 now", {QString::number(job.guest)}),
+             .copies = CopyEffects::none(),
              .preview = previewOn(job.source, replicationRunOf(job).command()),
              .timeout = 12h},
             [job](Shell &shell) { return replicationRunOf(job).execute(shell); },
@@ -83,6 +85,7 @@ Step pauseJobsStep(const NodeName &by, const QStringList &jobs)
 {
     return switchJobsStep(
         {.title = Message::tr("Pause these replication jobs: %1", {jobs.join(u", ")}),
+         .copies = CopyEffects::none(),
          .leftOnCancel = Message::tr("Replication stays paused")},
         by, jobs, u"disable"_s);
 }
@@ -91,6 +94,7 @@ Step resumeJobsStep(const NodeName &by, const QStringList &jobs)
 {
     return switchJobsStep(
         {.title = Message::tr("Resume these replication jobs: %1", {jobs.join(u", ")}),
+         .copies = CopyEffects::none(),
          .pointOfNoReturn = true},
         by, jobs, u"enable"_s);
 }
@@ -114,6 +118,7 @@ Step deleteJobStep(const GuestJob &job)
     const NodeName &source = job.source;
     const Step deletion = stepWithStateTests(
         {.title = Message::tr("Delete the replication job %1 and its replica", {job.id}),
+         .copies = CopyEffects::none(),
          .timeout = 10min,
          .pointOfNoReturn = true,
          .mayStopWatching = true},

@@ -35,6 +35,7 @@ Step pauseFailbackStep(const NodeName &by, const NodeName &joining)
 {
     return switchFailbackStep(
         {.title = Message::tr("Pause failback, so that HA moves no guest to %1", {joining.text()}),
+         .copies = CopyEffects::none(),
          .preview
          = u"ha-manager set RESOURCE --failback 0; ha-manager groupset GROUP --nofailback 1"_s,
          .leftOnCancel = Message::tr("Failback stays paused")},
@@ -48,12 +49,14 @@ Step maintenanceAfterJoinStep(const NodeName &by, const NodeName &joining)
         = Message::tr("%1 has not entered maintenance, so HA may move guests to it. Check "
                       "“ha-manager status”, then try again.",
                       {name});
-    Step step = stepWithStateTests(
-        {.title = Message::tr("Hold %1, so that it takes no guest", {name}), .timeout = 5min},
-        {{by,
-          commandLine(
-              {u"ha-manager"_s, u"crm-command"_s, u"node-maintenance"_s, u"enable"_s, name})}},
-        {{by, visibleScript(isInMaintenanceScript, {name}), inService}});
+    Step step
+        = stepWithStateTests({.title = Message::tr("Hold %1, so that it takes no guest", {name}),
+                              .copies = CopyEffects::none(),
+                              .timeout = 5min},
+                             {{by,
+                               commandLine({u"ha-manager"_s, u"crm-command"_s,
+                                            u"node-maintenance"_s, u"enable"_s, name})}},
+                             {{by, visibleScript(isInMaintenanceScript, {name}), inService}});
     const StateTest accepts{by, visibleScript(acceptsMaintenanceScript, {name}), inService};
     step.execute = [accepts, request = step.execute](Shell &shell) {
         return awaitTests(shell, {accepts}, 3min).and_then([&] { return request(shell); });
@@ -65,6 +68,7 @@ Step resumeFailbackStep(const NodeName &by)
 {
     return switchFailbackStep(
         {.title = Message::tr("Resume failback"),
+         .copies = CopyEffects::none(),
          .preview
          = u"ha-manager set RESOURCE --delete failback; ha-manager groupset GROUP --delete nofailback"_s},
         by, u"resume"_s);

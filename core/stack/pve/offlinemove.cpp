@@ -66,6 +66,7 @@ Step offlineMoveStep(const GuestDraft &draft, const NodeName &target)
     return taskStep({.title = restarts
                          ? Message::tr("Shut %1 down, move it to %2 and start it there", args)
                          : Message::tr("Move the stopped guest %1 to %2", args),
+                     .copies = CopyEffects::none(),
                      .timeout = offlineMoveTimeout,
                      .pointOfNoReturn = true,
                      .mayStopWatching = true,

@@ -159,7 +159,7 @@ Step preflightStep(const Move &move, bool container)
     const Command query = preflightCommandOf(move, container);
     return readOnlyStep({Message::tr("Check the preconditions for migrating %1 to %2",
                                      {move.name, move.target.text()}),
-                         previewOf(query), preflightTimeout},
+                         CopyEffects::none(), previewOf(query), preflightTimeout},
                         [move, query](Shell &shell) { return runPreflight(shell, move, query); });
 }
 } // namespace Core

@@ -45,6 +45,7 @@ Step holdRejoinStep(const NodeName &node)
         {.title
          = Message::tr("Make %1 wait for the failover at its next boot, for 5 minutes at most",
                        {node.text()}),
+         .copies = CopyEffects::none(),
          .leftOnCancel
          = Message::tr("If %1 boots within 10 minutes, it may wait 5 minutes before it "
                        "rejoins. To prevent this, delete %2",
@@ -80,6 +81,7 @@ Step releaseRejoinStep(const NodeName &node)
     };
     Step step = commandStep(
         {.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = bootTimeout,
          .mayStopWatching = true,
          .runsUnattended = true},
@@ -103,6 +105,7 @@ Step startAfterDrillStep(const GuestView &guest, const NodeName &node)
         });
     };
     return {{.title = Message::tr("Start %1 on %2", {guestName(guest), node.text()}),
+             .copies = CopyEffects::none(),
              .preview = u"%1 start %2"_s.arg(guest.isContainer ? u"pct"_s : u"qm"_s).arg(guest.id),
              .timeout = 5min,
              .isSkippable = true},
@@ -125,6 +128,7 @@ Step resumeReplicationStep()
         return done;
     };
     return {{.title = Message::tr("Bring the replicas up to date"),
+             .copies = CopyEffects::none(),
              .preview = u"pvesr schedule-now JOB"_s,
              .timeout = 1h,
              .mayStopWatching = true,

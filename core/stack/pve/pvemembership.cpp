@@ -98,7 +98,11 @@ void planRemoveIgnored(GuestDraft &draft, const NodeName &by, const PveHaStatus 
         return current && !firstWith(current->resources, &PveHaResource::name, sid);
     };
     warnOfLostRules(draft, status);
-    draft.add(commandStep({.title = draft.plan.title, .timeout = 60s, .pointOfNoReturn = true}, by,
+    draft.add(commandStep({.title = draft.plan.title,
+                           .copies = CopyEffects::none(),
+                           .timeout = 60s,
+                           .pointOfNoReturn = true},
+                          by,
                           {QStringLiteral("ha-manager"), {QStringLiteral("remove"), sid.text()}},
                           haStatusCondition(isRemoved)));
 }

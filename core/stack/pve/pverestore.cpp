@@ -142,6 +142,7 @@ Expected<void> runJobsTogether(Shell &shell, const GuestJobs &jobs, const QList<
 Step replicateAllStep(const NodeName &node, const GuestJobs &jobs, const ClusterSnapshot &snapshot)
 {
     return {{.title = Message::tr("Copy the data to %1", {node.text()}),
+             .copies = CopyEffects::none(),
              .preview = u"pvesr schedule-now "_s + idsOfJobs(jobs).join(u"\npvesr schedule-now "),
              .timeout = 72h,
              .mayStopWatching = true,

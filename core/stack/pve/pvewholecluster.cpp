@@ -30,9 +30,11 @@ Step longCommandStep(Message title, const NodeName &on, Command command, Conditi
 {
     command.timeout = stopAllGuestsTimeout;
     const bool isObserved = bool(condition);
-    const Step step = commandStep(
-        {.title = std::move(title), .timeout = stopAllGuestsTimeout, .pointOfNoReturn = true}, on,
-        command, std::move(condition));
+    const Step step = commandStep({.title = std::move(title),
+                                   .copies = CopyEffects::none(),
+                                   .timeout = stopAllGuestsTimeout,
+                                   .pointOfNoReturn = true},
+                                  on, command, std::move(condition));
     return isObserved ? step : requireReply(step);
 }
 

@@ -99,6 +99,7 @@ std::vector<Step> keepOnPairSteps(ActionPlan &plan, const ServiceName &service,
     };
     return {commandStep(
         {.title = Message::tr("Keep %1 off the quorum server", {service.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 2min,
          .pointOfNoReturn = true,
          .isSkippable = true},

@@ -86,6 +86,7 @@ Step replicateStep(const GuestReplication &job, const NodeName &source)
         return conditionNotMetError(Message::tr("The replication has not finished yet."));
     };
     return {{.title = Message::tr("Run the replication job %1", {job.id}),
+             .copies = CopyEffects::none(),
              .preview = previewOf(run->command()),
              .timeout = 12h,
              .leftOnCancel = Message::tr("A replication that was already requested still runs")},

@@ -79,6 +79,7 @@ Step resumeJobsOfStayingGuestsStep(const NodeName &node, const QList<GuestReplic
     return selfVerifyingStep(
         {.title = Message::tr("Resume the replication of the guests that have stayed on %1",
                               {node.text()}),
+         .copies = CopyEffects::none(),
          .preview = u"pvesr enable JOB"_s,
          .timeout = 10min},
         resume);
@@ -160,6 +161,7 @@ Step pauseErasingJobsStep()
 {
     return selfVerifyingStep(
         {.title = Message::tr("Pause any replication job that would erase newer writes"),
+         .copies = CopyEffects::none(),
          .preview = u"pvesr disable JOB"_s,
          .timeout = 5min},
         pauseErasingJobs);

@@ -318,6 +318,7 @@ Step saveWritesStep(const NodeName &node, const NodeName &owner, const QList<Gue
     }
     const auto save = [=](Shell &shell) { return WritesRescue(shell, node, owner).run(guests); };
     return selfVerifyingStep({.title = Message::tr("Save the newer writes on %1", {node.text()}),
+                              .copies = CopyEffects::none(),
                               .preview = previews.join(u'\n'),
                               .timeout = longestLocalCopy,
                               .leftOnCancel = Message::tr("Replication stays paused")},
@@ -330,6 +331,7 @@ Step discardWritesStep(const SavedWrites &saved)
     const QString preview = u"zfs destroy -r "_s + copies.join(u"; zfs destroy -r ");
     return stepWithStateTests(
         {.title = Message::tr("Destroy the saved copy on %1", {saved.node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 5min,
          .pointOfNoReturn = true},
         {{saved.node, savedWritesCommand(u"discard"_s, copies, preview)}},

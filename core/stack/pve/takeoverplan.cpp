@@ -110,6 +110,7 @@ Step moveConfigurationStep(const TakeoverDraft &draft)
                                             {draft.lost.text(), draft.survivor.text()})),
                   commandStep({.title = Message::tr("Move the configuration of %1 to %2",
                                                     {draft.name(), draft.survivor.text()}),
+                               .copies = CopyEffects::none(),
                                .pointOfNoReturn = true},
                               draft.survivor, command,
                               guestAssignedCondition(draft.guest.id, draft.survivor)));
@@ -128,9 +129,11 @@ void addUnlock(TakeoverDraft &draft)
     if (!harmless.contains(lock))
         return draft.block("takeover.locked",
                            Message::tr("%1 is locked: %2", {draft.name(), lock}));
-    draft.add(requireReply(commandStep(
-        Message::tr("Remove the “%2” lock that the failed node left on %1", {draft.name(), lock}),
-        draft.survivor, draft.guestCommand(u"unlock"_s))));
+    draft.add(requireReply(
+        commandStep({.title = Message::tr("Remove the “%2” lock that the failed node left on %1",
+                                          {draft.name(), lock}),
+                     .copies = CopyEffects::none()},
+                    draft.survivor, draft.guestCommand(u"unlock"_s))));
 }
 
 void takeOverPlainGuest(TakeoverDraft &draft)
@@ -150,6 +153,7 @@ void takeOverPlainGuest(TakeoverDraft &draft)
     addUnlock(draft);
     draft.add(
         taskStep({.title = Message::tr("Start %1 on %2", {draft.name(), draft.survivor.text()}),
+                  .copies = CopyEffects::none(),
                   .timeout = takeoverStartTimeout},
                  {draft.survivor, draft.guest.id, draft.guestCommand(u"start"_s), {}},
                  guestRunsOnCondition(draft.guest.id, {draft.survivor})));

@@ -52,7 +52,7 @@ Step diskWriteStep(const DiskReplacement &job, const Message &title, Command wri
 {
     write.timeout = 10min;
     return stepWithStateTests(
-        {.title = title, .timeout = 11min, .pointOfNoReturn = true},
+        {.title = title, .copies = CopyEffects::none(), .timeout = 11min, .pointOfNoReturn = true},
         {{job.node, detachedCommand(write)}},
         {{job.node, test, Message::tr("%1 does not report the change yet", {job.node.text()})}});
 }
@@ -115,6 +115,7 @@ std::vector<Step> diskReplacementSteps(const DiskReplacement &job)
     if (!job.isPartitioned)
         steps.front() = withUnusedDiskCheck(job.node, job.disk, std::move(steps.front()));
     steps.push_back(watchStep({.title = Message::tr("Wait for the resilver of %1", {job.pool}),
+                               .copies = CopyEffects::none(),
                                .preview = u"zpool status "_s + job.pool,
                                .timeout = 168h,
                                .mayStopWatching = true},

@@ -97,6 +97,7 @@ Step ackStep(const NodeName &fencer, const NodeName &victim)
     Step step = commandStep(
         {.title = Message::tr("Confirm to the fence daemon on %1 that %2 is off",
                               {fencer.text(), victim.text()}),
+         .copies = CopyEffects::failsOver(victim),
          .timeout = ackTimeout,
          .pointOfNoReturn = true},
         fencer, ackCommand(victim),

@@ -25,7 +25,7 @@ Step checkFilesUnchangedStep(const ActivationTarget &target)
     const ConfPaths files = confPathsOf(target, target.node);
     const StepInfo info{
         Message::tr("Check that the files on %1 are unchanged", {target.node.text()}),
-        QStringLiteral("sha256sum ") + files.committed + u' ' + files.pending};
+        CopyEffects::none(), QStringLiteral("sha256sum ") + files.committed + u' ' + files.pending};
     const Message changed = Message::tr(
         "%1 on %2 has been modified by someone else since it was opened. Nothing was written",
         {files.committed, target.node.text()});
@@ -54,6 +54,7 @@ Step writeStep(const ActivationTarget &target)
     const ConfPaths files = confPathsOf(target, target.node);
     return fileStep(
         {.title = Message::tr("Write version %1 to cluster.conf.new", {qint64(target.version)}),
+         .copies = CopyEffects::none(),
          .leftOnCancel
          = Message::tr("%1 may remain on %2 as a pending change. Activate it or delete it",
                        {files.pending, target.node.text()})},
@@ -70,8 +71,8 @@ Step validateStep(const ActivationTarget &target)
     const ConfPaths files = confPathsOf(target, target.node);
     const QByteArray sum = sha256Of(target.request.text);
     Step step = fileStep(
-        {.title
-         = Message::tr("Validate the file on %1", {listOf(target.members, &NodeName::text)})},
+        {.title = Message::tr("Validate the file on %1", {listOf(target.members, &NodeName::text)}),
+         .copies = CopyEffects::none()},
         confValidationCommand(files.pending),
         {target.node, files.pending, sum,
          Message::tr("%1 on %2 was replaced in the meantime", {files.pending, target.node.text()})},
@@ -97,6 +98,7 @@ Step activateStep(const ActivationTarget &target)
     const ConfPaths files = confPathsOf(target, target.node);
     return fileStep(
         {.title = Message::tr("Activate version %1", {qint64(target.version)}),
+         .copies = CopyEffects::none(),
          .timeout = apiTimeout,
          .pointOfNoReturn = true,
          .safeState = {Message::tr("the cluster runs either its previous configuration or version "
@@ -122,6 +124,7 @@ Step verifyMemberVersionStep(const ActivationTarget &target, const NodeName &nod
     return watchStep(
         {.title = Message::tr("Check that %1 has received and loaded version %2",
                               {node.text(), qint64(target.version)}),
+         .copies = CopyEffects::none(),
          .preview = QStringLiteral("sha256sum ") + path + QStringLiteral("; cman_tool version"),
          .timeout = memberUpdateTimeout,
          .mayStopWatching = true,

@@ -74,6 +74,7 @@ exit $status)";
     command.timeout = single.timeout;
     Step step = commandStep({.title = Message::tr("Stop and disable %1 through rgmanager",
                                                   {services.join(QStringLiteral(", "))}),
+                             .copies = CopyEffects::none(),
                              .timeout = single.timeout,
                              .pointOfNoReturn = true},
                             single.effect.node, command);
@@ -112,6 +113,7 @@ Step demoteToSecondaryStep(const NodeName &node, const ReplicationView &view,
     const Command close{QStringLiteral("vgchange"), QStringList{QStringLiteral("-an")} + groups};
     Step step = commandStep(
         {.title = Message::tr("Make %1 Secondary on %2", {view.name.text(), node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = 60s,
          .pointOfNoReturn = true},
         node, {QStringLiteral("drbdadm"), {QStringLiteral("secondary"), view.name.text()}},

@@ -33,6 +33,7 @@ Step fenceStep(const Member &victim, const NodeName &survivor)
     // Verified through the survivor only, because querying the victim here would do harm.
     Step step = commandStep(
         {.title = Message::tr("Fence %2 from %1", {survivor.text(), victim.name.text()}),
+         .copies = CopyEffects::resets(victim.name),
          .timeout = leavingTimeout,
          .pointOfNoReturn = true},
         survivor,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/haguests.h"
 
+#include "core/action/safety/copyguard.h"
 #include "core/action/safety/startguard.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/nodeservices.h"
@@ -37,15 +38,6 @@ bool startsAutomatically(int vmid, const ClusterSnapshot &snapshot)
             return guest.autostart;
     }
     return true;
-}
-
-// Checks the guests that rgmanager restarts on the remaining node against that node's replicas.
-void checkRestarts(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &survivor,
-                   const ClusterSnapshot &snapshot)
-{
-    checkStartsOn(plan, guests, survivor, snapshot);
-    if (firstWith(plan.findings, &Finding::id, QStringLiteral("copy.older")))
-        reportHowToKeepGuestStopped(plan, snapshot);
 }
 
 // For guests that may or may not start, so replica problems are only warnings.
@@ -113,7 +105,7 @@ bool reportHaGuestStops(ActionPlan &plan, const NodeName &node, const NodeName &
                     stopping, survivor, "rule 11");
     expectRestart(plan, stopping, survivor);
     reportRestartOutage(plan, snapshot);
-    checkRestarts(plan, stopping, survivor, snapshot);
+    checkStartsOn(plan, stopping, survivor, snapshot);
     return true;
 }
 
@@ -199,9 +191,12 @@ void addNewHaGuestStartChecks(ActionPlan &plan, const QByteArray &newFile,
             starts.guests << guest.vmid;
     }
     for (Step &step : plan.steps) {
-        if (step.info.pointOfNoReturn)
-            step.info.starts = starts;
+        if (!step.info.pointOfNoReturn)
+            continue;
+        step.info.starts = starts;
+        step.info.copies = CopyEffects::starts(starts.guests, {});
     }
     blockSecondStarts(plan, snapshot);
+    guardCopies(plan, snapshot);
 }
 } // namespace Core

@@ -41,9 +41,12 @@ struct ServiceDraft : GuestDraft {
               Condition condition) const
     {
         const HaTool &tool = clusvcadm();
-        Step step
-            = haToolStep(message(title, {service(), verb.target.text()}), by, tool,
-                         tool.command(order, guest.id, to, haServiceTimeout), std::move(condition));
+        const bool starts = order != ServiceCommand::Disable && order != ServiceCommand::Freeze;
+        Step step = haToolStep(message(title, {service(), verb.target.text()}),
+                               starts ? CopyEffects::starts({guest.id}, to.isEmpty() ? node() : to)
+                                      : CopyEffects::none(),
+                               by, tool, tool.command(order, guest.id, to, haServiceTimeout),
+                               std::move(condition));
         step.info.pointOfNoReturn = true;
         return step;
     }
@@ -204,6 +207,7 @@ void planFreeze(ServiceDraft &draft)
 Step verifyNoProcessStep(const ServiceDraft &draft)
 {
     return watchStep({Message::tr("Check that %1 is not running on any node", {draft.name()}),
+                      CopyEffects::none(),
                       QStringLiteral("cat /var/run/qemu-server/%1.pid").arg(draft.guest.id), 20s},
                      [condition = guestRunsOnCondition(draft.guest.id, {})](Shell &shell) {
                          return awaitConditionWithin(shell, condition, 5s);

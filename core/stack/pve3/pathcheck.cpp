@@ -70,6 +70,7 @@ void addPathCheck(ActionPlan &plan, const QByteArray &text,
         commands << previewOf(fileCheckCommand(file, {}));
     plan.steps.push_back(readOnlyStep({.title = Message::tr("Check the key and log files on %1",
                                                             {listOf(nodes, &NodeName::text)}),
+                                       .copies = CopyEffects::none(),
                                        .preview = commands.join(u'\n'),
                                        .safeState = unchangedConfigState()},
                                       [files, nodes, rootPrefixes](Shell &shell) -> Expected<void> {

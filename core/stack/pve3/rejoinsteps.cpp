@@ -46,6 +46,7 @@ Step stopWaitingRgmanagerStep(const NodeName &node)
 {
     return onlyIf(noHaGuestCondition(node),
                   commandStep({.title = Message::tr("Stop rgmanager on %1", {node.text()}),
+                               .copies = CopyEffects::none(),
                                .timeout = initScriptTimeout,
                                .pointOfNoReturn = true},
                               node,
@@ -60,6 +61,7 @@ Step fetchVersionStep(const NodeName &node, int version)
     Step step
         = commandStep({.title = Message::tr("Start cman on %1 to fetch version %2 of cluster.conf",
                                             {node.text(), qint64(version)}),
+                       .copies = CopyEffects::none(),
                        .timeout = initScriptTimeout,
                        .pointOfNoReturn = true},
                       node,

@@ -37,6 +37,7 @@ Step validateStep(const RescueTarget &target)
     const Command write = shellCommand("cat > \"$1\"", {path}, target.request.text);
     Step step
         = fileStep({.title = Message::tr("Validate the new file on %1", {node.text()}),
+                    .copies = CopyEffects::none(),
                     .timeout = rescueStepTimeout},
                    write,
                    {node, path, sha256Of(target.request.text),
@@ -59,6 +60,7 @@ Step stopPmxcfsStep(const RescueTarget &target)
     const NodeName node = target.request.node;
     return fileStep(
         {.title = Message::tr("Stop pmxcfs on %1 (blocked waiting for quorum)", {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = rescueStepTimeout,
          .pointOfNoReturn = true},
         service("pve-cluster", "stop"),
@@ -75,6 +77,7 @@ Step localModeStep(const RescueTarget &target)
     Step step = commandStep(
         {.title
          = Message::tr("Start pmxcfs on %1 in local mode, writable without quorum", {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = rescueStepTimeout},
         node, {QStringLiteral("pmxcfs"), {QStringLiteral("-l")}});
     const Command writableTest
@@ -90,6 +93,7 @@ Step restoreStep(const RescueTarget &target)
     const NodeName node = target.request.node;
     const ConfPaths files = confPathsOf(target, node);
     return fileStep({.title = Message::tr("Restore cluster.conf in /etc/pve on %1", {node.text()}),
+                     .copies = CopyEffects::none(),
                      .timeout = rescueStepTimeout},
                     shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"",
                                  {files.written, files.committed}, target.request.text),
@@ -125,6 +129,7 @@ Step endLocalModeStep(const RescueTarget &target)
     const QString path = confPathsOf(target, node).committed;
     const Command command = normalModeCommand(path);
     return fileStep({.title = Message::tr("Start pmxcfs on %1 in normal mode", {node.text()}),
+                     .copies = CopyEffects::none(),
                      .timeout = rescueStepTimeout},
                     command, {node, path, sha256Of(target.request.text)}, FileCheck::UntilSeen);
 }
@@ -141,6 +146,7 @@ Step installLocalConfStep(const RescueTarget &target, const NodeName &node)
         {.title = Message::tr(
              "Install and verify the file for cman on %1 (all nodes must start with the same file)",
              {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = rescueStepTimeout},
         command, {node, path, sha256Of(target.request.text)}, FileCheck::Once);
 }
@@ -151,7 +157,7 @@ Step startRescuedCmanStep(const RescueTarget &target, const NodeName &node)
     const Command command = service("cman", "start");
     return {{Message::tr("Start cman on %1 and check that it runs version %2",
                          {node.text(), qint64(target.version)}),
-             previewOf(command), cmanStartTimeout},
+             CopyEffects::none(), previewOf(command), cmanStartTimeout},
             [=](Shell &on) { return on.run(node, command).map([](const CommandOutput &) {}); },
             [=, version = int(target.version)](Shell &on) {
                 return retryUntilTimeout(

@@ -59,6 +59,7 @@ Step initScriptStep(const NodeName &node, const InitScriptAction &action, Condit
 {
     Step step = commandStep(
         {.title = message(action.title, {node.text()}),
+         .copies = CopyEffects::none(),
          .timeout = action.time,
          .pointOfNoReturn = true},
         node, initScriptCommand(action.service, action.start ? "start" : "stop", action.time));
@@ -169,6 +170,7 @@ Step stopRgmanagerStep(const NodeName &node, bool emptied)
         node,
         {QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), "rgmanager", false, rgmanagerTimeout},
         rgmanagerStateCondition(node, false));
+    step.info.copies = CopyEffects::evacuates(node);
     if (emptied)
         addPrecondition(step, noOwnedServiceCondition(node));
     return step;
@@ -189,12 +191,14 @@ Step startRgmanagerStep(const NodeName &node)
         node, {QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), "rgmanager", true, cmanTimeout},
         rgmanagerStateCondition(node, true));
     step.info.starts = {.haGuests = true, .on = node};
+    step.info.copies = CopyEffects::startsWaiting(node);
     return step;
 }
 
 Step leaveDomainStep(const NodeName &node, const NodeName &survivor)
 {
     Step step = commandStep({.title = Message::tr("Leave the fence domain on %1", {node.text()}),
+                             .copies = CopyEffects::none(),
                              .timeout = 60s,
                              .pointOfNoReturn = true},
                             node, fenceToolCommand("leave", 30, 60s),
@@ -251,6 +255,7 @@ Step startCmanStep(const NodeName &node, const NodeName &survivor)
 Step joinDomainStep(const NodeName &node, const NodeName &survivor)
 {
     Step step = commandStep({.title = Message::tr("Join the fence domain on %1", {node.text()}),
+                             .copies = CopyEffects::none(),
                              .timeout = 90s,
                              .pointOfNoReturn = true},
                             node, fenceToolCommand("join", 60, 90s),

@@ -190,10 +190,12 @@ private slots:
             shell.recalled = true;
             return Expected<void>();
         };
-        const Step migration{
-            {.title = message("Migrate"), .isSkippable = true, .abortCommand = u"migrate_cancel"_s},
-            abortTooLate,
-            ok};
+        const Step migration{{.title = message("Migrate"),
+                              .copies = CopyEffects::none(),
+                              .isSkippable = true,
+                              .abortCommand = u"migrate_cancel"_s},
+                             abortTooLate,
+                             ok};
         QVERIFY(runNestedStep(shell, migration));
         const Expected<void> second = runNestedStep(shell, migration);
         QCOMPARE(started, 1);

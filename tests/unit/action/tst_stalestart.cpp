@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/fenceplan.h"
-#include "core/stack/pve3/haplan.h"
-#include "core/stack/pve3/nodeplan.h"
 #include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
@@ -71,7 +69,12 @@ Verb makeGuestVerb(VerbKind kind, int vmid, int target = 0)
 
 ActionPlan enableServicePlan(const ClusterSnapshot &s, int vmid, int target)
 {
-    return planService(makeGuestVerb(VerbKind::EnableService, vmid, target), s);
+    return planVerb(makeGuestVerb(VerbKind::EnableService, vmid, target), s);
+}
+
+bool namesTimeOfLoss(const ActionPlan &plan)
+{
+    return dumpPlan(plan).contains("only node1 received, since 2013-10-22");
 }
 
 bool mentionsReplicas(const ActionPlan &plan)
@@ -94,7 +97,7 @@ private slots:
     void withoutAGoodReplicaNothingStarts();
     void stoppingRgmanagerCountsAsAStartOnThePeer_data();
     void stoppingRgmanagerCountsAsAStartOnThePeer();
-    void startingRgmanagerWarnsOfStaleReplicas();
+    void startingRgmanagerOnAStaleReplicaNamesTheLoss();
     void fencingNamesTheGuestsToDisable();
     void eachHaManagerHasItsOwnWayToKeepAGuestStopped_data();
     void eachHaManagerHasItsOwnWayToKeepAGuestStopped();
@@ -105,25 +108,24 @@ private slots:
 void TstStaleStart::connectedReplicasCauseNoFinding()
 {
     ClusterSnapshot s = drbdClusterWithRgmanager();
-    const ActionPlan relocate = planService(makeGuestVerb(VerbKind::Relocate, 100), s);
+    const ActionPlan relocate = planVerb(makeGuestVerb(VerbKind::Relocate, 100), s);
     QVERIFY2(!relocate.blocked() && !mentionsReplicas(relocate), dumpPlan(relocate).constData());
     s = disconnectedR1(); // 102 uses the other resource
-    const ActionPlan other = planService(makeGuestVerb(VerbKind::Relocate, 102), s);
+    const ActionPlan other = planVerb(makeGuestVerb(VerbKind::Relocate, 102), s);
     QVERIFY2(!other.blocked() && !mentionsReplicas(other), dumpPlan(other).constData());
 }
 
 void TstStaleStart::nothingStartsOnTheOlderReplica()
 {
     ClusterSnapshot s = disconnectedR1();
-    const ActionPlan relocate = planService(makeGuestVerb(VerbKind::Relocate, 100), s);
-    QVERIFY2(has(relocate, Severity::Blocker, "copy.older"), dumpPlan(relocate).constData());
-    QVERIFY2(dumpPlan(relocate).contains("data from 2013-10-22 02:14"),
-             dumpPlan(relocate).constData());
+    const ActionPlan relocate = planVerb(makeGuestVerb(VerbKind::Relocate, 100), s);
+    QVERIFY2(has(relocate, Severity::Blocker, "copy.loss"), dumpPlan(relocate).constData());
+    QVERIFY2(namesTimeOfLoss(relocate), dumpPlan(relocate).constData());
     drbd(s, 1, 1).counters.outOfSync = Bytes{0}; // the guest still writes until it stops
-    QVERIFY(planService(makeGuestVerb(VerbKind::Relocate, 100), s).blocked());
+    QVERIFY(planVerb(makeGuestVerb(VerbKind::Relocate, 100), s).blocked());
     s = disconnectedR1();
     disable(s, 100);
-    QVERIFY(has(enableServicePlan(s, 100, 2), Severity::Blocker, "copy.older"));
+    QVERIFY(has(enableServicePlan(s, 100, 2), Severity::Blocker, "copy.loss"));
 }
 
 void TstStaleStart::aGuestMayStartOnTheNodeWithItsLatestWrites()
@@ -136,7 +138,7 @@ void TstStaleStart::aGuestMayStartOnTheNodeWithItsLatestWrites()
     addOutOfSyncWrites(s, 2, 1); // both sides have written
     QVERIFY(!mentionsReplicas(enableServicePlan(s, 100, 1)));
     drbd(s, 1, 1).counters.outOfSync = Bytes{0}; // only the peer wrote: a start would diverge
-    QVERIFY(has(enableServicePlan(s, 100, 1), Severity::Blocker, "copy.older"));
+    QVERIFY(has(enableServicePlan(s, 100, 1), Severity::Blocker, "copy.loss"));
 }
 
 void TstStaleStart::aStaleStartAfterNodeLossNeedsAnAdministrator()
@@ -147,10 +149,11 @@ void TstStaleStart::aStaleStartAfterNodeLossNeedsAnAdministrator()
     s.machines[node(1)].bmc.insert(Workstation(), {BmcState{PowerState::Off}, std::nullopt, {}});
     const ActionPlan enable = enableServicePlan(s, 100, 2);
     QVERIFY2(!enable.blocked(), dumpPlan(enable).constData());
-    QVERIFY2(has(enable, Severity::Error, "copy.older"), dumpPlan(enable).constData());
-    QVERIFY2(dumpPlan(enable).contains("data from 2013-10-22 02:14"), dumpPlan(enable).constData());
+    QVERIFY2(has(enable, Severity::Error, "copy.loss"), dumpPlan(enable).constData());
+    QVERIFY2(namesTimeOfLoss(enable), dumpPlan(enable).constData());
     QCOMPARE(enable.needs, UserRole::Administrator);
-    QCOMPARE(enable.confirmation, (Confirmation{ConfirmationKind::TypeName, u"100"_s, true}));
+    QCOMPARE(enable.confirmation,
+             (Confirmation{ConfirmationKind::TypeName, u"lose writes of 100 on node1"_s, true}));
 }
 
 void TstStaleStart::aReplicaLostWithItsNodeIsReported()
@@ -163,7 +166,7 @@ void TstStaleStart::aReplicaLostWithItsNodeIsReported()
     peerIn(s, 2, 1)
         = {node(1), DrbdConnection::WFConnection, Role::Unknown, DiskState::DUnknown, {}};
     const ActionPlan enable = enableServicePlan(s, 100, 2);
-    QVERIFY2(has(enable, Severity::Warning, "copy.unheard"), dumpPlan(enable).constData());
+    QVERIFY2(has(enable, Severity::Error, "copy.loss"), dumpPlan(enable).constData());
     QCOMPARE(enable.needs, UserRole::Operator);
     QVERIFY(!enable.blocked());
 }
@@ -184,7 +187,7 @@ void TstStaleStart::aReplicaConnectedUntilTheFailureIsNotStale()
     };
     Verb verb;
     verb.node = node(1);
-    const ActionPlan fence = planFence(verb, died(8));
+    const ActionPlan fence = planVerb(verb, died(8));
     QVERIFY2(!mentionsReplicas(fence), dumpPlan(fence).constData());
     QVERIFY(!has(fence, Severity::Note, "services.disable"));
     ClusterSnapshot s = died(8);
@@ -193,7 +196,7 @@ void TstStaleStart::aReplicaConnectedUntilTheFailureIsNotStale()
     const ActionPlan enable = enableServicePlan(s, 100, 2);
     QVERIFY2(!enable.blocked() && !mentionsReplicas(enable), dumpPlan(enable).constData());
     // Contact was lost ten minutes before DRBD disconnected, so its writes meanwhile are unknown.
-    QVERIFY(has(planFence(verb, died(600)), Severity::Warning, "copy.apart"));
+    QVERIFY(has(planVerb(verb, died(600)), Severity::Warning, "copy.apart"));
 }
 
 void TstStaleStart::aSyncTargetReadsFromItsPeer()
@@ -202,7 +205,7 @@ void TstStaleStart::aSyncTargetReadsFromItsPeer()
     setDisks(s, 1, DiskState::UpToDate, DiskState::Inconsistent);
     peerIn(s, 1, 1).connection = DrbdConnection::SyncSource;
     peerIn(s, 2, 1).connection = DrbdConnection::SyncTarget;
-    const ActionPlan relocate = planService(makeGuestVerb(VerbKind::Relocate, 100), s);
+    const ActionPlan relocate = planVerb(makeGuestVerb(VerbKind::Relocate, 100), s);
     QVERIFY2(has(relocate, Severity::Warning, "copy.incomplete"), dumpPlan(relocate).constData());
     QVERIFY(!relocate.blocked());
 }
@@ -211,12 +214,12 @@ void TstStaleStart::withoutAGoodReplicaNothingStarts()
 {
     ClusterSnapshot s = disconnectedR1();
     drbd(s, 2, 1).disk = DiskState::Outdated;
-    QVERIFY(has(planService(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Blocker,
-                "copy.none"));
+    QVERIFY(
+        has(planVerb(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Blocker, "copy.none"));
     s = drbdClusterWithRgmanager();
     s.machines[node(2)].drbd.error = Error{ErrorKind::Timeout, message("late"), {}};
-    QVERIFY(has(planService(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Blocker,
-                "copy.none"));
+    QVERIFY(
+        has(planVerb(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Blocker, "copy.none"));
 }
 
 void TstStaleStart::stoppingRgmanagerCountsAsAStartOnThePeer_data()
@@ -234,17 +237,17 @@ void TstStaleStart::stoppingRgmanagerCountsAsAStartOnThePeer()
     verb.kind = VerbKind(kind);
     verb.node = node(1);
     ClusterSnapshot s = disconnectedR1();
-    const ActionPlan stop = planNode(verb, s);
-    QVERIFY2(has(stop, Severity::Blocker, "copy.older"), dumpPlan(stop).constData());
+    const ActionPlan stop = planVerb(verb, s);
+    QVERIFY2(has(stop, Severity::Blocker, "copy.loss"), dumpPlan(stop).constData());
     QVERIFY2(has(stop, Severity::Note, "services.disable"), dumpPlan(stop).constData());
     QVERIFY2(dumpPlan(stop).contains("100, 101 would start on node2"), dumpPlan(stop).constData());
     disable(s, 100);
     disable(s, 101);
-    const ActionPlan after = planNode(verb, s);
+    const ActionPlan after = planVerb(verb, s);
     QVERIFY2(!after.blocked(), dumpPlan(after).constData());
 }
 
-void TstStaleStart::startingRgmanagerWarnsOfStaleReplicas()
+void TstStaleStart::startingRgmanagerOnAStaleReplicaNamesTheLoss()
 {
     ClusterSnapshot s = disconnectedR1();
     disable(s, 100);
@@ -255,8 +258,8 @@ void TstStaleStart::startingRgmanagerWarnsOfStaleReplicas()
     Verb verb;
     verb.kind = VerbKind::StartHa;
     verb.node = node(2);
-    const ActionPlan start = planNode(verb, s);
-    QVERIFY2(has(start, Severity::Warning, "copy.older"), dumpPlan(start).constData());
+    const ActionPlan start = planVerb(verb, s);
+    QVERIFY2(has(start, Severity::Error, "copy.loss"), dumpPlan(start).constData());
     QVERIFY(!start.blocked());
 }
 
@@ -264,11 +267,10 @@ void TstStaleStart::fencingNamesTheGuestsToDisable()
 {
     Verb verb;
     verb.node = node(1);
-    const ActionPlan fence = planFence(verb, disconnectedR1());
+    const ActionPlan fence = planVerb(verb, disconnectedR1());
     QVERIFY2(has(fence, Severity::Warning, "copy.apart"), dumpPlan(fence).constData());
-    QVERIFY2(
-        dumpPlan(fence).contains("start 100, 101 on another node with data from 2013-10-22 02:14"),
-        dumpPlan(fence).constData());
+    QVERIFY2(dumpPlan(fence).contains("100, 101 would start on node2") && namesTimeOfLoss(fence),
+             dumpPlan(fence).constData());
     QVERIFY(dumpPlan(fence).contains("clusvcadm -d"));
     QVERIFY(dumpPlan(fence).contains("autostart")); // disabling alone does not persist
 }
@@ -304,7 +306,7 @@ void TstStaleStart::aGuestOutsideHaIsNotRestarted()
     s = applied(s, QList<Patch>());
     Verb fence;
     fence.node = node(2);
-    const ActionPlan plan = planFence(fence, s);
+    const ActionPlan plan = planVerb(fence, s);
     QVERIFY2(dumpPlan(plan).contains("will not fail over: 102"), dumpPlan(plan).constData());
     QVERIFY(!has(plan, Severity::Warning, "guests.stop"));
     setRoles(s, 2, Role::Secondary, Role::Primary);
@@ -318,16 +320,16 @@ void TstStaleStart::theOutageIsEstimated()
     s.configuration->totemToken = 54s;
     Verb verb;
     verb.node = node(1);
-    QVERIFY2(dumpPlan(planFence(verb, s)).contains("61 s to 120 s"),
-             dumpPlan(planFence(verb, s)).constData());
-    QVERIFY(has(planService(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Note, "outage"));
-    QVERIFY(has(planService(makeGuestVerb(VerbKind::RestartService, 100), s), Severity::Note,
-                "outage"));
+    QVERIFY2(dumpPlan(planVerb(verb, s)).contains("61 s to 120 s"),
+             dumpPlan(planVerb(verb, s)).constData());
+    QVERIFY(has(planVerb(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Note, "outage"));
+    QVERIFY(
+        has(planVerb(makeGuestVerb(VerbKind::RestartService, 100), s), Severity::Note, "outage"));
     verb.kind = VerbKind::StopHa;
-    QVERIFY(has(planNode(verb, s), Severity::Note, "outage"));
+    QVERIFY(has(planVerb(verb, s), Severity::Note, "outage"));
     disable(s, 100);
     disable(s, 101);
-    QVERIFY(!has(planNode(verb, s), Severity::Note, "outage"));
+    QVERIFY(!has(planVerb(verb, s), Severity::Note, "outage"));
 }
 
 BINOME_TEST(TstStaleStart)

@@ -37,10 +37,11 @@ ActionPlan fenceAcknowledgementPlan()
     plan.touches = {NodeName(u"node1"_s)};
     plan.confirmation = {ConfirmationKind::TypeName, u"absolutely node2"_s, true};
     plan.needs = UserRole::Administrator;
-    Step step;
-    step.info
-        = {message("Tell fenced"), u"fence_ack_manual node2"_s, std::chrono::seconds(150), true};
-    plan.steps = {step};
+    plan.steps = {{.info = {.title = message("Tell fenced"),
+                            .copies = CopyEffects::none(),
+                            .preview = u"fence_ack_manual node2"_s,
+                            .timeout = std::chrono::seconds(150),
+                            .pointOfNoReturn = true}}};
     return plan;
 }
 

@@ -177,7 +177,8 @@ private slots:
             return Expected<void>();
         };
         const Step step
-            = withUnusedDiskCheck(server.surveyedState(), n1, {{}, write, {}}, server.root());
+            = withUnusedDiskCheck(server.surveyedState(), n1,
+                                  {{.copies = CopyEffects::none()}, write, {}}, server.root());
         QVERIFY(step.execute(server));
         server.write("/sys/class/block/sdx/serial", "S999\n");
         QVERIFY(!step.execute(server));

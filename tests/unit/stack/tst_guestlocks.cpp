@@ -103,10 +103,11 @@ private slots:
         static int attempts;
         const PlanOfVerb failing = [](const Verb &, const ClusterSnapshot &) {
             ActionPlan plan;
-            plan.steps.push_back(readOnlyStep({}, [](Shell &) -> Expected<void> {
-                ++attempts;
-                return failure(ErrorKind::CommandFailed, message("failed"), output);
-            }));
+            plan.steps.push_back(
+                readOnlyStep({.copies = CopyEffects::none()}, [](Shell &) -> Expected<void> {
+                    ++attempts;
+                    return failure(ErrorKind::CommandFailed, message("failed"), output);
+                }));
             return plan;
         };
         for (const auto &[text, expected] :

@@ -90,7 +90,7 @@ private slots:
         const ClusterSnapshot snapshot
             = outputsWith(Cable::Pulled).replace("handler-vm1-", "handler-vm1-other-").snapshot();
         const QString lines = findingLinesOf(VerbKind::Fence, n2, snapshot);
-        QVERIFY2(lines.contains(u"would start vm1 on another node with data from"),
+        QVERIFY2(lines.contains(u"vm1 would start on n1, and lose the writes that only n2"),
                  qPrintable(lines));
     }
 
