@@ -5,6 +5,7 @@
 
 counters.py FOLDER          one line per copy: node, guest, count, boots, surprises, clean shutdowns, offset
 counters.py FOLDER follow   reports each pause, boot and lost write
+counters.py FOLDER log      prints each change: milliseconds since 1970, node, guest, count, boots
 """
 import collections
 import contextlib
@@ -31,26 +32,44 @@ def records(folder):
                     yield node, guest, Record(*struct.unpack("<4I", sector[4:])), offset - 512
 
 
-def follow(folder):
+def changes(folder):
     last = {}
     while True:
-        now = time.monotonic()
         for node, guest, record, _ in records(folder):
-            before, since = last.setdefault((node, guest), (record, now))
-            if record == before:
-                continue
-            last[node, guest] = record, now
-            if record.count < before.count:
-                event = f"LOST WRITES, back from {before.count}"
-            elif now - since > PAUSE_SECONDS or record[1:] != before[1:]:
-                event = f"written after {now - since:.1f} s"
-            else:
-                continue
-            print(time.strftime("%T"), f"{guest} on the disk of {node}: {event}, {record}", flush=True)
+            before = last.get((node, guest))
+            if record != before:
+                last[node, guest] = record
+                yield node, guest, before, record
         time.sleep(0.25)
 
 
-if sys.argv[2:] == ["follow"]:
-    follow(sys.argv[1])
+def follow(folder):
+    written = {}
+    highest = {}
+    for node, guest, before, record in changes(folder):
+        pause = time.monotonic() - written.get((node, guest), 0)
+        written[node, guest] = time.monotonic()
+        newest = highest.get(guest, 0)
+        highest[guest] = max(newest, record.count)
+        if before is None:
+            continue
+        # A guest that boots from an older copy counts on from there, and no disk goes back yet.
+        if record.count < before.count or (record.boots > before.boots and record.count < newest):
+            event = f"LOST WRITES, back from {newest}"
+            highest[guest] = record.count
+        elif pause > PAUSE_SECONDS or record[1:] != before[1:]:
+            event = f"written after {pause:.1f} s"
+        else:
+            continue
+        print(time.strftime("%T"), f"{guest} on the disk of {node}: {event}, {record}", flush=True)
+
+
+def log(folder):
+    for node, guest, _, record in changes(folder):
+        print(int(time.time() * 1000), node, guest, record.count, record.boots, flush=True)
+
+
+if sys.argv[2:]:
+    {"follow": follow, "log": log}[sys.argv[2]](sys.argv[1])
 for node, guest, record, start in records(sys.argv[1]):
     print(node, guest, *record, start)

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Judges a scene by the guests' own counters and by the nodes' tools, never by Binôme.
-# shellcheck disable=SC2154 # from servers.sh
+# shellcheck disable=SC2154 # from servers.sh and scenes.sh
 
 counters() { python3 "${self%/*}/counters.py" "$state"; }
 guests() { counters | awk '{ print $2 }' | sort -u; }
@@ -34,6 +34,12 @@ expect_boot_of_guests_on()
     done
 }
 
+# A loss that the scene has accepted must also have happened, or Binôme asked for nothing.
+has_lost_only_accepted_writes()
+{
+    [ "$(tail -n "+$first_event" "$state/events" | awk '/LOST WRITES/ { print $2 }' | sort -u)" = "$accepted_loss" ]
+}
+
 judge()
 {
     local node guest surprises offset
@@ -48,5 +54,5 @@ judge()
         [ "$surprises" = 0 ]
         cmp -n 3M -i "$((offset + 1048576)):1M" "$state/$node/data" "$state/guest.img"
     done < <(counters)
-    [[ $(<"$state/events") != *"LOST WRITES"* ]]
+    has_lost_only_accepted_writes
 }

@@ -5,6 +5,8 @@
 # The manual from bare machines on, with real DRBD, LVM, Pacemaker, libvirt and QEMU. Needs root and two idle cores.
 #   run.sh BIN_FOLDER            runs the scenes that have not passed yet, then removes the machines
 #   run.sh BIN_FOLDER SCENE...   runs these scenes of scenes.sh, and leaves the machines running
+#   run.sh BIN_FOLDER pairs [PAIR...]   runs these pairs of pairs.sh, or all, each from the saved state
+#   run.sh save                  saves the disks, after the scene "stop"; "run.sh restore" returns to them
 #   run.sh enter COMMAND...      runs a program, or a function such as "on n1 crm_mon -1", beside the machines
 #   run.sh down                  ends the machines and keeps their disks
 #   run.sh remove                also deletes the disks
@@ -48,9 +50,44 @@ remove()
     rm -rf --one-file-system "$state"
 }
 
+save()
+{
+    down
+    rm -rf --one-file-system "$state.saved"
+    cp -a --sparse=always "$state" "$state.saved"
+}
+restore()
+{
+    [ -e "$state.saved/lock" ] || { say "$state.saved does not exist" && exit 1; }
+    remove
+    cp -a --sparse=always "$state.saved" "$state"
+}
+run_scenes()
+{
+    up
+    enter bash "${self%/*}/scenes.sh" "$(readlink -f "$1")" "${@:2}"
+}
+run_pairs()
+{
+    local pair pairs=("${@:2}")
+    # shellcheck disable=SC2016 # expanded by that shell
+    [ $# -gt 1 ] || read -ra pairs < <(bash -c 'source "$1"; echo "${all_pairs[*]}"' - "${self%/*}/pairs.sh")
+    if [ ! -e "$state.saved" ]; then
+        remove
+        run_scenes "$1" setup second_guest stop
+        save
+    fi
+    for pair in "${pairs[@]}"; do
+        restore
+        run_scenes "$1" cold_start "$pair"
+        install -D -m 644 -t "$root/build/pairs" "$state/observed/$pair/$pair".{binrec,counters}
+    done
+    remove
+}
+
 case ${1:-} in
 '' | -*) sed -n 's/^#   //p' "$script" && exit 64 ;;
-down | remove | enter) "$@" ;;
+down | remove | enter | save | restore) "$@" ;;
 inside) "${@:2}" ;;
 world)
     exec 8<"$state/lock"
@@ -61,8 +98,7 @@ world)
     ;;
 *)
     [ -x "$1/binomectl" ] || { say "$1/binomectl does not exist" && exit 64; }
-    up
-    enter bash "${self%/*}/scenes.sh" "$(readlink -f "$1")" "${@:2}"
+    if [ "${2:-}" = pairs ]; then run_pairs "$1" "${@:3}"; else run_scenes "$@"; fi
     if [ $# = 1 ]; then
         install -D -m 644 "$state/passed" "$root/build/whole-stack.passed" # for installer/release-check
         remove

@@ -231,7 +231,7 @@ scene_grow()
     [ "$(on "$(host_of vm1)" virsh domblkinfo vm1 vda | awk '/^Capacity/ { print $2 }')" -ge $((32 << 20)) ]
 }
 
-# After this scene and "run.sh down", a copy of the folder is a saved state. It resumes with cold_start.
+# After this scene, "run.sh save" keeps a state that resumes with cold_start.
 scene_stop()
 {
     act node stop-both n2
@@ -245,6 +245,9 @@ scene_cold_start()
     act node cold-start n1
 }
 
+# shellcheck source=pairs.sh
+source "${self%/*}/pairs.sh"
+
 report_failure()
 {
     [ "$BASHPID" = $$ ] || return 0
@@ -256,14 +259,16 @@ trap report_failure ERR
 scenes=("${@:2}")
 [ $# -gt 1 ] || mapfile -t scenes < <(printf '%s\n' "${all_scenes[@]}" | grep -vxFf <(cut -d ' ' -f 1 "$state/passed"))
 for scene in "${scenes[@]}"; do
-    [[ " ${all_scenes[*]} " == *" $scene "* ]] || { say "unknown scene $scene; use: ${all_scenes[*]}" && exit 64; }
+    [[ " ${all_scenes[*]} ${all_pairs[*]} " == *" $scene "* ]] \
+        || { say "unknown scene $scene; use: ${all_scenes[*]} ${all_pairs[*]}" && exit 64; }
 done
 commit=$(git -C "${self%/*}" describe --always --dirty --exclude='*' 2>/dev/null || say unknown)
 for scene in "${scenes[@]}"; do
-    began=$SECONDS
+    began=$SECONDS first_event=$(($(wc -l <"$state/events") + 1)) accepted_loss='' ends_degraded=''
     remember_boots
     "scene_$scene"
-    [ "$scene" = stop ] || judge
+    if [ "$scene" = stop ] || [ -n "$ends_degraded" ]; then has_lost_only_accepted_writes; else judge; fi
+    stop_observers
     say "$scene $commit" >>"$state/passed"
     say "PASS   : $scene, $((SECONDS - began)) s"
 done

@@ -63,6 +63,7 @@ boot()
     read -r process _ </proc/self/stat
     say "$process" >"$world/$1/process"
     sleep "$2"
+    while [ -e "$state/$1/no-boot" ]; do sleep 1; done
     until log_event "$1 boots" && run_kernel "$1" && ! has_rebooted "$1"; do sleep "$firmware_seconds"; done
     log_event "$1 powers itself off"
 }
