@@ -38,8 +38,9 @@ VolumeCopies copiesForGuest(VolumeCopies volume, const GuestView &guest)
 {
     volume.guests = {guest.id};
     volume.areGuestsKnown = true;
-    const auto hasChanged
-        = [](const NodeCopy &copy) { return copy.amount.value_or(Bytes()).value > 0; };
+    const auto hasChanged = [](const NodeCopy &copy) {
+        return copy.amount || (copy.ownWrites == OwnWrites::Certain && !copy.isReadable);
+    };
     const NodeName writer = guest.hosts.value(0, guest.home);
     if (volume.isAsynchronous
         || (writer != volume.copies[0].node && writer != volume.copies[1].node))
@@ -48,8 +49,7 @@ VolumeCopies copiesForGuest(VolumeCopies volume, const GuestView &guest)
     const NodeCopy &written = volume.copies[isFirst ? 0 : 1];
     NodeCopy &other = volume.copies[isFirst ? 1 : 0];
     // The configuration of a stopped guest may have moved without its data.
-    const bool hasRunThere = !guest.hosts.isEmpty()
-        || (written.ownWrites != OwnWrites::None && (hasChanged(written) || !hasChanged(other)));
+    const bool hasRunThere = !guest.hosts.isEmpty() || hasChanged(written) || !hasChanged(other);
     if (hasRunThere && written.servedBy == writer)
         other.ownWrites = OwnWrites::None;
     return volume;

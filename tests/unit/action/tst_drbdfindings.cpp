@@ -50,7 +50,7 @@ QList<Case> connectionCases()
         {"both Primary", verb(VerbKind::Disconnect), [](auto &) {}, blocker, "drbd.bothprimary"},
         {"the peer's role is not known", verb(VerbKind::Disconnect),
          [](ClusterSnapshot &s) {
-             disconnectDrbd(s, 1, waits, waits);
+             peerIn(s, 1, 1).role = Role::Unknown;
              silence(s, 2);
          },
          blocker, "drbd.bothprimary"},
@@ -226,7 +226,7 @@ QList<Case> lonePrimaryCases()
                  = observedFact(node(2), "drbd-generations",
                                 DrbdGenerations{{DrbdGeneration{r1, 0, {0xB0, 0, 0xC0, 0xD0}}}});
          },
-         blocker, "drbd.stale"},
+         blocker, "copy.loss"},
     };
 }
 
@@ -267,7 +267,7 @@ QList<Case> demotionCases()
                  .value
                  = QStringLiteral("discard-secondary");
          },
-         warning, "drbd.discards"},
+         Severity::Error, "copy.loss"},
         {"Secondary already", verb(VerbKind::Secondary, 2), secondarySides, blocker,
          "drbd.nothing"},
     };
@@ -335,7 +335,7 @@ void TstDrbdFindings::reportsTheExpectedFinding()
     const Case one = cases()[row];
     ClusterSnapshot s = drbdCluster();
     one.change(s);
-    const ActionPlan plan = planDrbd(one.userReq, s);
+    const ActionPlan plan = withSafeguards(planDrbd(one.userReq, s), s);
     QVERIFY2(has(plan, one.severity, one.finding), dumpPlan(plan).constData());
     QCOMPARE(plan.blocked(), one.severity == Severity::Blocker);
 }
@@ -395,4 +395,5 @@ void TstDrbdFindings::aNonDrbdVerbIsBlocked()
 }
 
 BINOME_TEST(TstDrbdFindings)
+#include "core/action/safety/safeguards.h"
 #include "tst_drbdfindings.moc"

@@ -241,7 +241,7 @@ void TstDrbdPlan::theRolesAreReadAgainBeforeBlocksAreOverwritten()
     };
     const FakeRun run = runPlan(plan, shell);
     QCOMPARE(run.step, 1);
-    QCOMPARE(run.error->kind, ErrorKind::Stale);
+    QCOMPARE(run.error->kind, ErrorKind::Refused);
     QCOMPARE(shell.sent, QStringList{QStringLiteral("node2# drbdadm disconnect r1")});
     QVERIFY(plan.steps[1].info.pointOfNoReturn);
 }

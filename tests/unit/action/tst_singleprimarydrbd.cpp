@@ -152,7 +152,7 @@ private slots:
         QCOMPARE(calm.impact().harm, Harm::Outage);
         disconnectReplicas(now);
         const ActionPlan plan = planVerb(verb, now);
-        QVERIFY2(Sample::has(plan, Severity::Error, "copy.place"),
+        QVERIFY2(Sample::has(plan, Severity::Error, "copy.loss"),
                  Sample::dumpPlan(plan).constData());
         QCOMPARE(plan.needs, UserRole::Administrator);
         QVERIFY(plan.confirmation.kind == ConfirmationKind::TypeName && plan.confirmation.reason);
@@ -167,7 +167,7 @@ private slots:
             QVERIFY(!planVerb(verb, now).blocked());
         disconnectReplicas(now);
         for (const Verb &verb : verbs)
-            QVERIFY(Sample::has(planVerb(verb, now), Severity::Blocker, "copy.older"));
+            QVERIFY(Sample::has(planVerb(verb, now), Severity::Blocker, "copy.loss"));
     }
 };
 

@@ -167,16 +167,16 @@ private slots:
         QVERIFY(shell.hasSent("node2# drbdadm invalidate r1"));
     }
 
-    void rebootAndFencePlansWarnOfAnAutomaticDiscard()
+    void aRestartLosesWritesOnlyUnderAPolicyThatDiscards()
     {
         ClusterSnapshot s = bothWrote();
-        addRgmanager(s);
-        for (const VerbKind kind : {VerbKind::RebootNode, VerbKind::Fence}) {
-            setPolicy(s, "disconnect", "disconnect");
-            QVERIFY(!has(planVerb(verb(kind, 2), s), Severity::Warning, "drbd.discards"));
-            setPolicy(s, "discard-zero-changes", "discard-secondary");
-            VERIFY_FINDING(planVerb(verb(kind, 2), s), Warning, "drbd.discards");
-        }
+        disconnectDrbd(s, 1, DrbdConnection::WFConnection, DrbdConnection::WFConnection);
+        const auto losses
+            = [&s] { return lossesOf(CopyEffects::returns(node(2)), copiesOf(s), s); };
+        setPolicy(s, "disconnect", "disconnect");
+        QVERIFY(losses().isEmpty());
+        setPolicy(s, "discard-zero-changes", "discard-secondary");
+        QCOMPARE(losses().value(0).node, node(2));
     }
 
     void aConnectedResourceNeedsNoWarning()
@@ -184,8 +184,7 @@ private slots:
         ClusterSnapshot s = drbdCluster();
         addRgmanager(s);
         setPolicy(s, "discard-zero-changes", "discard-secondary");
-        QVERIFY(
-            !has(planVerb(verb(VerbKind::RebootNode, 2), s), Severity::Warning, "drbd.discards"));
+        QVERIFY(!losesWrites(planVerb(verb(VerbKind::RebootNode, 2), s)));
     }
 
     void theLosingSideIsReadFromEitherNodesLog()
@@ -229,4 +228,5 @@ private slots:
 };
 
 BINOME_TEST(TstSplitBrainPolicy)
+#include "core/action/safety/copyguard.h"
 #include "tst_splitbrainpolicy.moc"

@@ -237,7 +237,7 @@ private slots:
         part(s, DrbdConnection::WFConnection, 4096, 4096);
         silence(s, 2);
         QCOMPARE(rendered(healthOf(s).data.headline, QLocale::c()),
-                 QStringLiteral("r2: node2 is unreachable and at least 4.0 KiB behind"));
+                 QStringLiteral("r2: not replicating, node2 is unreachable"));
     }
 
     void anUnfinishedResyncIsBehindFromEitherSide_data()

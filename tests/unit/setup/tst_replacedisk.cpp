@@ -19,9 +19,35 @@ namespace Failed = FailedVolumes;
 
 namespace
 {
-ActionPlan replacementPlan(const SetupState &state)
+constexpr quint64 peerGeneration = 0xA0;
+
+// n2 is connected without its disk, whose metadata may still be readable.
+ClusterSnapshot withDisklessNode(quint64 generationOnOldDisk)
 {
-    return StagePlans::planOf(u"replace-disk"_s, state);
+    ClusterSnapshot snapshot = SetupSample::snapshot();
+    for (const NodeName &node : {n1, n2}) {
+        const DiskState own = node == n1 ? DiskState::UpToDate : DiskState::Diskless;
+        const DiskState other = node == n1 ? DiskState::Diskless : DiskState::UpToDate;
+        const ResourceName name(u"r1"_s);
+        const DrbdResource side{.name = name,
+                                .role = Role::Secondary,
+                                .disk = own,
+                                .peers
+                                = {{.connection = DrbdConnection::Connected, .disk = other}}};
+        Machine &machine = snapshot.machines[node];
+        machine.contact.state = ContactState::Connected;
+        machine.drbd.value = DrbdStatus{.resources = {side}};
+        const DrbdGeneration ofPeer{name, 0, {peerGeneration, 0xB0}};
+        const DrbdGeneration ofOldDisk{name, 0, {generationOnOldDisk, 0xB0}};
+        machine.drbdGenerations.value = DrbdGenerations{{node == n1 ? ofPeer : ofOldDisk}};
+    }
+    return snapshot;
+}
+
+ActionPlan replacementPlan(const SetupState &state, quint64 generationOnOldDisk = 0)
+{
+    return planStage(*stageNamed(u"replace-disk"_s), StageDirection::Apply,
+                     {state, withDisklessNode(generationOnOldDisk)});
 }
 
 StageState replacementState(const SetupState &state)
@@ -172,15 +198,8 @@ private slots:
         row("two files", "replace.file", "file /etc/drbd.conf\n" + lost);
         row("StandAlone peer", "replace.standalone", stoppedVolume(lost),
             "connection StandAlone\n" + waitingPeer());
-        row("Primary alone", "replace.newer",
+        row("Primary alone", "replace.primary",
             "connection StandAlone\nrole Primary/Unknown\n" + lost, waitingPeer());
-        const QByteArray newer
-            = "generation 1111111111111110:7667B796F3400CF4:0000000000000000:0000000000000000:0\n"
-            + Failed::detached;
-        row("newer old disk", "replace.newer", "connection StandAlone\n" + newer, waitingPeer());
-        row("newer old disk, connected", "replace.newer", newer);
-        row("older old disk", "",
-            QByteArray(newer).replace("1111111111111110", "7667B796F3400CF5"));
         row("no room for the metadata", "replace.size", Failed::blankBacking,
             "metadata 0\n" + good);
         row("disk of an earlier replacement", "setup.disk.used", lost, good,
@@ -194,6 +213,15 @@ private slots:
         QFETCH(const QByteArray, disk);
         QTEST(StagePlans::blockersOf(replacementPlan(Failed::state(failed, peer, disk))),
               "blocker");
+    }
+
+    void anOldDiskWithItsOwnWritesIsGivenUpOnlyByName()
+    {
+        const SetupState state = Failed::state(Failed::detached);
+        QVERIFY(!losesWrites(replacementPlan(state, 0xB0)));
+        QVERIFY(!losesWrites(replacementPlan(state, peerGeneration)));
+        QCOMPARE(replacementPlan(state, 0xC0).confirmation.expected,
+                 u"NEW, lose writes of r1 on n2"_s);
     }
 
     void aResourceThatCouldNotStartIsStartedAndCleanedUp()
@@ -305,4 +333,5 @@ private slots:
 };
 
 BINOME_TEST(TstReplaceDisk)
+#include "core/action/safety/copyguard.h"
 #include "tst_replacedisk.moc"

@@ -136,7 +136,7 @@ void TstLastNode::withoutQuorumAHungNodeCanBePoweredOff()
     QVERIFY2(requiresAdminConfirmation(plan, u"node2"_s), dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Error, "power.unfenced"));
     FakeShell shell(withHungPeer());
-    const FakeRun run = runPlan(plan, shell);
+    const FakeRun run = runPlan(withSafeguards(plan, withHungPeer()), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
     // A peer in maintenance does not run cman, so it cannot fence either.
     ClusterSnapshot s = withHungPeer();
@@ -151,7 +151,7 @@ void TstLastNode::quorumCanBeForcedAfterThePowerOff()
     QVERIFY(has(planLowerVotes(userRequest, s), Severity::Blocker, "dead.on"));
     QVERIFY(has(planFence(verb(VerbKind::Fence, 2), s), Severity::Note, "fence.byhand"));
     FakeShell shell(s);
-    QVERIFY(runPlan(power(VerbKind::PowerOff, s), shell).done());
+    QVERIFY(runPlan(withSafeguards(power(VerbKind::PowerOff, s), s), shell).done());
     printPowerStatus(s, 2, shell.powers.value(node(2)));
     const ActionPlan plan = planLowerVotes(userRequest, s);
     QVERIFY2(!plan.blocked(), dumpPlan(plan).constData());
@@ -271,13 +271,14 @@ void TstLastNode::maintenanceEndsWithoutTheOtherNode()
     const ClusterSnapshot s = inMaintenance();
     const ActionPlan plan = planNode(verb(VerbKind::EndMaintenance, 2), s);
     QVERIFY2(requiresAdminConfirmation(plan, u"node2"_s), dumpPlan(plan).constData());
-    QVERIFY2(has(plan, Severity::Warning, "copy.unheard"), dumpPlan(plan).constData());
+    QVERIFY2(has(withSafeguards(plan, s), Severity::Error, "copy.loss"),
+             dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Warning, "rescue.recovers"));
     QCOMPARE(previews(plan),
              QStringList({u"service cman start"_s, u"fence_tool join -w 60"_s,
                           u"service rgmanager start"_s}));
     FakeShell shell(s);
-    const FakeRun run = runPlan(plan, shell);
+    const FakeRun run = runPlan(withSafeguards(plan, s), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
     QVERIFY(has(planNode(verb(VerbKind::EndMaintenance, 2), shell.snap), Severity::Blocker,
                 "node.member"));
@@ -391,4 +392,5 @@ void TstLastNode::fencingANonMemberCausesAWarning()
 }
 
 BINOME_TEST(TstLastNode)
+#include "core/action/safety/safeguards.h"
 #include "tst_lastnode.moc"

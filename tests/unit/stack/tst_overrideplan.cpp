@@ -233,7 +233,7 @@ void TstOverridePlan::anUnresponsiveFencedIsAFailure()
     CommandOutput late;
     late.exitCode = 124;
     shell.answers[u"timeout 120 fence_ack_manual node2"_s] = late;
-    const FakeRun run = runPlan(fenceAckPlan(clusterFencingNode2()), shell);
+    const FakeRun run = runPlan(withSafeguards(fenceAckPlan(shell.snap), shell.snap), shell);
     QVERIFY(!run.done());
     QVERIFY2(logText(run.error->what).contains(u"did not accept the confirmation"_s),
              qPrintable(logText(run.error->what)));
@@ -245,7 +245,7 @@ void TstOverridePlan::aNodeFoundPoweredOnAbortsTheOverride()
     printPowerStatus(s, PowerState::Off);
     FakeShell shell(s);
     shell.powers[node(2)] = PowerState::On;
-    const FakeRun run = runPlan(fenceAckPlan(s), shell);
+    const FakeRun run = runPlan(withSafeguards(fenceAckPlan(s), s), shell);
     QCOMPARE(run.step, 0);
     QVERIFY(shell.sent.isEmpty());
 }
@@ -257,11 +257,11 @@ void TstOverridePlan::acknowledgementIsVerifiedInTheFenceDomain()
     FakeShell shell(s);
     shell.powers[node(2)] = PowerState::Off;
     shell.answers[u"timeout 120 fence_ack_manual node2"_s] = CommandOutput{0, "Done\n", {}, {}};
-    QVERIFY2(!runPlan(fenceAckPlan(s), shell).done(), "it is still a victim");
+    QVERIFY2(!runPlan(withSafeguards(fenceAckPlan(s), s), shell).done(), "it is still a victim");
     shell.beforeEachPoll
         = [](FakeShell &to) { to.snap.machines[node(1)].fenceDomain.value->victimNow = 0; };
     shell.patience *= 2; // allows for the second run
-    QVERIFY(runPlan(fenceAckPlan(s), shell).done());
+    QVERIFY(runPlan(withSafeguards(fenceAckPlan(s), s), shell).done());
     QVERIFY(shell.sent.contains(u"node1# timeout 120 fence_ack_manual node2"_s));
 }
 
@@ -277,7 +277,7 @@ void TstOverridePlan::loweringVotesGivesOneNodeQuorum()
     shell.beforeCommand = [](FakeShell &to, const QString &) {
         to.snap.machines[node(1)].quorum.value->quorate = true;
     };
-    QVERIFY(runPlan(plan, shell).done());
+    QVERIFY(runPlan(withSafeguards(plan, aloneWithoutQuorum()), shell).done());
     ClusterSnapshot silentBmc = aloneWithoutQuorum();
     silentBmc.machines[node(2)].bmc.clear();
     QCOMPARE(lowerVotesPlan(silentBmc).confirmation.expected, u"absolutely node2"_s);
@@ -319,4 +319,5 @@ void TstOverridePlan::unsafeVoteLoweringIsBlocked()
 }
 
 BINOME_TEST(TstOverridePlan)
+#include "core/action/safety/safeguards.h"
 #include "tst_overrideplan.moc"
