@@ -77,8 +77,8 @@ public:
     void inferOutages(const ClusterView &view);
     // Every incident that a loss concerns states it, but only one sends an alert at once.
     enum class LossRole : quint8 { States, Announces };
-    bool concernsLoss(const WriteLoss &loss) const;
-    void addLoss(const WriteLoss &loss, LossRole role, const TrackedMoment &moment);
+    bool concernsLoss(const ObservedLoss &loss) const;
+    void addLoss(const ObservedLoss &loss, LossRole role, const TrackedMoment &moment);
 
 private:
     enum class State : quint8 { Observed, Interrupted, WaitingForGuests };
@@ -122,7 +122,7 @@ private:
     bool m_restartsWithCurrentData = true; // predicted for every guest that went down
     // Kept in memory because it changes too often to be stored each time.
     Message m_dataAtRisk;
-    QList<WriteLoss> m_losses;
+    QList<ObservedLoss> m_losses;
     Message m_storedLossText; // from before this process continued the record
     ReplicaRestarts m_replicas;
     RepairOutages m_repair;

@@ -12,7 +12,7 @@ namespace Core
 // The part of TrackedIncident that states the writes that guests have lost on DRBD.
 namespace
 {
-Message lostWritesText(const WriteLoss &loss)
+Message observedWritesText(const ObservedLoss &loss)
 {
     Message writes = loss.since.isValid()
         ? Message::tr("the writes made on %1 since %2",
@@ -24,13 +24,13 @@ Message lostWritesText(const WriteLoss &loss)
 }
 
 // One sentence for the guests that have lost the same writes.
-Message writeLossesText(QList<WriteLoss> losses, const IncidentRecord &record)
+Message observedLossesText(QList<ObservedLoss> losses, const IncidentRecord &record)
 {
     Message text;
     while (!losses.isEmpty()) {
-        const WriteLoss first = losses.first();
+        const ObservedLoss first = losses.first();
         QStringList owners;
-        losses.removeIf([&](const WriteLoss &loss) {
+        losses.removeIf([&](const ObservedLoss &loss) {
             const bool isSame
                 = loss.kind == first.kind && loss.node == first.node && loss.volume == first.volume;
             if (isSame && !owners.contains(loss.owner))
@@ -38,8 +38,8 @@ Message writeLossesText(QList<WriteLoss> losses, const IncidentRecord &record)
             return isSame;
         });
         const QList<Argument> arguments{guestTitles(record, owners),
-                                        MessageList{lostWritesText(first)}};
-        const Message sentence = first.kind == WriteLoss::Kind::Discarded
+                                        MessageList{observedWritesText(first)}};
+        const Message sentence = first.kind == ObservedLoss::Kind::Discarded
             ? Message::tr("%1: %2 were discarded", arguments)
             : Message::tr("%1: ran on an older copy, without %2", arguments);
         text = text.isEmpty() ? sentence
@@ -49,7 +49,7 @@ Message writeLossesText(QList<WriteLoss> losses, const IncidentRecord &record)
 }
 } // namespace
 
-bool TrackedIncident::concernsLoss(const WriteLoss &loss) const
+bool TrackedIncident::concernsLoss(const ObservedLoss &loss) const
 {
     const IncidentFamily family = familyOf(m_record.type);
     return isOpen()
@@ -58,7 +58,7 @@ bool TrackedIncident::concernsLoss(const WriteLoss &loss) const
             || (family == IncidentFamily::Membership && m_record.subject == loss.node.text()));
 }
 
-void TrackedIncident::addLoss(const WriteLoss &loss, LossRole role, const TrackedMoment &moment)
+void TrackedIncident::addLoss(const ObservedLoss &loss, LossRole role, const TrackedMoment &moment)
 {
     if (const GuestView *guest = guestOf(moment.view, loss.guest))
         noteGuestName(m_record, guest->id, guest->name);
@@ -67,11 +67,11 @@ void TrackedIncident::addLoss(const WriteLoss &loss, LossRole role, const Tracke
     m_losses << loss;
     m_record.dataLoss = DataLoss::Some;
     m_record.dataLossIsObserved = true;
-    m_record.dataLossDetail = writeLossesText(m_losses, m_record);
+    m_record.dataLossDetail = observedLossesText(m_losses, m_record);
     if (!m_storedLossText.isEmpty())
         m_record.dataLossDetail = message(
             "%1. %2", {MessageList{m_storedLossText}, MessageList{m_record.dataLossDetail}});
-    append({.at = moment.now, .text = writeLossesText({loss}, m_record)});
+    append({.at = moment.now, .text = observedLossesText({loss}, m_record)});
     if (role != LossRole::Announces)
         return;
     m_record.planned = false;

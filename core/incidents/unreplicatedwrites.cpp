@@ -15,7 +15,7 @@ namespace Core
 {
 namespace
 {
-using LossKind = WriteLoss::Kind;
+using LossKind = ObservedLoss::Kind;
 
 constexpr qint64 kernelLogIsReadWithin = 90; // seconds
 
@@ -45,7 +45,7 @@ bool hasLostItsContent(const DrbdResource &side)
 }
 
 // If no guest is known to use a volume, its only Primary does.
-bool usesVolumeOn(const NodeName &node, const WriteLoss &user, const ReplicationView &volume,
+bool usesVolumeOn(const NodeName &node, const ObservedLoss &user, const ReplicationView &volume,
                   const ClusterView &view)
 {
     if (!isWritableSide(freshSideOf(volume, node, view)))
@@ -56,7 +56,7 @@ bool usesVolumeOn(const NodeName &node, const WriteLoss &user, const Replication
     return guest && guest->hosts == QList{node} && !isHalted(guest->state);
 }
 
-bool runsOnOlderCopy(const WriteLoss &writes, const ReplicationView &volume,
+bool runsOnOlderCopy(const ObservedLoss &writes, const ReplicationView &volume,
                      const ClusterView &view)
 {
     const NodeName peer = peerOf(*view.snapshot, writes.node);
@@ -70,12 +70,12 @@ bool runsOnOlderCopy(const WriteLoss &writes, const ReplicationView &volume,
         && canReadPeerCopy(*own);
 }
 
-bool belongsToVolume(const ResourceName &resource, const WriteLoss &writes)
+bool belongsToVolume(const ResourceName &resource, const ObservedLoss &writes)
 {
     return resource.text() == writes.volume.text().section(u'/', 0, 0);
 }
 
-QList<quint64> discardsOf(const WriteLoss &writes, const ClusterSnapshot &snapshot)
+QList<quint64> discardsOf(const ObservedLoss &writes, const ClusterSnapshot &snapshot)
 {
     QList<quint64> generations;
     for (const AutoDiscard &discard : autoDiscards(snapshot)) {
@@ -85,7 +85,8 @@ QList<quint64> discardsOf(const WriteLoss &writes, const ClusterSnapshot &snapsh
     return generations;
 }
 
-std::optional<SavedVersion> savedVersionOf(const WriteLoss &writes, const ClusterSnapshot &snapshot)
+std::optional<SavedVersion> savedVersionOf(const ObservedLoss &writes,
+                                           const ClusterSnapshot &snapshot)
 {
     for (const SavedVersion &version : savedVersions(snapshot)) {
         const bool isOfOwner = version.owner.guest == 0
@@ -98,14 +99,14 @@ std::optional<SavedVersion> savedVersionOf(const WriteLoss &writes, const Cluste
 }
 
 // A repair lists its copies only after the resync.
-bool isBeingSaved(const WriteLoss &writes, const ClusterSnapshot &snapshot)
+bool isBeingSaved(const ObservedLoss &writes, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(unfinishedRepairs(snapshot), [&writes](const RepairRecord &record) {
         return record.discarded == writes.node && belongsToVolume(record.resource, writes);
     });
 }
 
-bool wasCopyDropped(const WriteLoss &writes, const ClusterSnapshot &snapshot)
+bool wasCopyDropped(const ObservedLoss &writes, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(reportedActions(snapshot), [&writes](const Job &job) {
         const std::optional<Verb> verb = requestFromJson(job.request);
@@ -115,7 +116,7 @@ bool wasCopyDropped(const WriteLoss &writes, const ClusterSnapshot &snapshot)
 }
 } // namespace
 
-void UnreplicatedWrites::noteWriter(WriteLoss writer, const ReplicationView &volume,
+void UnreplicatedWrites::noteWriter(ObservedLoss writer, const ReplicationView &volume,
                                     const ClusterView &view)
 {
     const DrbdResource *side = freshSideOf(volume, writer.node, view);
@@ -214,13 +215,13 @@ std::optional<LossKind> UnreplicatedWrites::follow(Writes &writes, const Cluster
     return std::nullopt;
 }
 
-QList<WriteLoss> UnreplicatedWrites::observe(const ClusterView &view, const QDateTime &now)
+QList<ObservedLoss> UnreplicatedWrites::observe(const ClusterView &view, const QDateTime &now)
 {
     for (const ReplicationView &volume : view.replication) {
         if (firstWith(view.apart, &Apart::volume, volume.name))
             noteWriters(volume, view);
     }
-    QList<WriteLoss> losses;
+    QList<ObservedLoss> losses;
     for (Writes &writes : m_writes) {
         const std::optional<LossKind> kind = follow(writes, view, now);
         writes.isSettled = writes.isSettled || kind;

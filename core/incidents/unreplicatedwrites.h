@@ -7,7 +7,7 @@
 namespace Core
 {
 // Writes of one guest that reached only one DRBD copy, and that the guest no longer has.
-struct WriteLoss {
+struct ObservedLoss {
     enum class Kind : quint8 { RanOnOlderCopy, Discarded };
 
     Kind kind = Kind::RanOnOlderCopy;
@@ -24,12 +24,12 @@ struct WriteLoss {
 class UnreplicatedWrites
 {
 public:
-    QList<WriteLoss> observe(const ClusterView &view, const QDateTime &now); // the new losses
+    QList<ObservedLoss> observe(const ClusterView &view, const QDateTime &now); // the new losses
 
 private:
     enum class State : quint8 { OnDisk, Detached, Saved, Resynced };
     struct Writes {
-        WriteLoss loss;
+        ObservedLoss loss;
         State state = State::OnDisk;
         bool areProven = false; // by DRBD's counter or its constraint
         QList<quint64> earlierDiscards = {}; // see AutoDiscard::generation
@@ -38,10 +38,11 @@ private:
     };
 
     void noteWriters(const ReplicationView &volume, const ClusterView &view);
-    void noteWriter(WriteLoss writer, const ReplicationView &volume, const ClusterView &view);
-    static std::optional<WriteLoss::Kind> follow(Writes &writes, const ClusterView &view,
-                                                 const QDateTime &now);
-    static std::optional<WriteLoss::Kind> followSavedCopy(Writes &writes, const ClusterView &view);
+    void noteWriter(ObservedLoss writer, const ReplicationView &volume, const ClusterView &view);
+    static std::optional<ObservedLoss::Kind> follow(Writes &writes, const ClusterView &view,
+                                                    const QDateTime &now);
+    static std::optional<ObservedLoss::Kind> followSavedCopy(Writes &writes,
+                                                             const ClusterView &view);
 
     QList<Writes> m_writes;
 };
