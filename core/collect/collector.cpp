@@ -181,7 +181,7 @@ void Collector::suspendDeviceProbes(const QList<NodeName> &machines)
         member->probes.setIgnoreTraces(m_deviceProbesSuspended);
     }
     if (m_deviceProbesSuspended) // the action is about to check its plan again
-        m_replicas.readNow(*m_store.current(), m_clock.elapsed());
+        relistVolumes();
 }
 
 // A request that arrives while others wait restarts all of them, so that no caller gets a snapshot

@@ -43,6 +43,8 @@ public:
     // Returns a snapshot once every probe except the heavy ones, sent after this call, has replied
     // or is overdue. Always finishes, because probes have timeouts.
     QFuture<SnapshotPtr> requestFreshSnapshot();
+    // The next fresh snapshot waits for this listing of the ZFS volumes.
+    void relistVolumes() { m_replicas.readNow(*m_store.current(), m_clock.elapsed()); }
     SnapshotPtr latest() const { return m_store.current(); }
     // Suspends the probes that open block devices on these machines, and resumes them on all
     // others.

@@ -52,6 +52,8 @@ public:
     virtual Expected<void> order(const BmcRoute &of, BmcOperation order)
         = 0; // success only means that the command was accepted
     virtual SnapshotPtr freshSnapshot() = 0; // from probes sent after this call began
+    // Makes the next freshSnapshot() list the ZFS volumes too, which is slow on a large node.
+    virtual void relistVolumes() { }
     // The result of regular polling; sends no extra probes. Meant for long waits, after one
     // freshSnapshot().
     virtual SnapshotPtr latestSnapshot() { return freshSnapshot(); }

@@ -24,6 +24,7 @@ public:
     MachineContext context(const NodeName &of) const override;
     bool sudo(const NodeName &of) const override;
     QFuture<SnapshotPtr> fresh() override { return m_collector.requestFreshSnapshot(); }
+    void relistVolumes() override { m_collector.relistVolumes(); }
     SnapshotPtr latest() const override { return m_collector.latest(); }
     void suspendDeviceProbes(const QList<NodeName> &machines) override
     {

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidentstore.h"
+#include "core/model/health/volumecopies.h"
 #include "tests/faults/failedoffice.h"
 #include "tests/testmain.h"
 
@@ -199,6 +200,100 @@ private slots:
             QCOMPARE(host == 1 ? office.cluster.troubles() : office.erasedVolumes(), QStringList());
         }
         QCOMPARE(hosts, (std::set{1, 2}));
+    }
+
+    void eachCopyHasOneStatus()
+    {
+        const auto statusOf = [](FailedOffice &office, int node) {
+            const QList<VolumeCopies> copies = copiesOf(*office.cluster.snapshot());
+            return firstWith(copies, &VolumeCopies::volume, u"local-zfs:subvol-200-disk-0"_s)
+                ->statusOn(nodeName(node));
+        };
+        ProtectedOffice healthy;
+        QCOMPARE(statusOf(healthy, 1), CopyStatus::Current);
+        QCOMPARE(statusOf(healthy, 2), CopyStatus::Older);
+        healthy.cluster.play(u"original-destroy 200; wait 30"_s);
+        QCOMPARE(statusOf(healthy, 1), CopyStatus::Missing);
+
+        FailedOffice failed;
+        QCOMPARE(statusOf(failed, 2), CopyStatus::Unknown);
+        QCOMPARE(failed.run(failed.plan(VerbKind::PowerOn)), QString());
+        QCOMPARE(statusOf(failed, 1), CopyStatus::Diverged);
+        QCOMPARE(statusOf(failed, 2), CopyStatus::Diverged);
+        restoreUntilSaved(failed);
+        QCOMPARE(statusOf(failed, 1), CopyStatus::Older);
+    }
+
+    void aPlanThatOverwritesTheOldNodeNamesTheLoss()
+    {
+        FailedOffice office;
+        QCOMPARE(office.run(office.plan(VerbKind::PowerOn)), QString());
+        office.cluster.play(u"wait 120; shutdown-policy migrate"_s);
+        office.cluster.office().state().shared.jobs.at(200).comment = "binome-protect";
+        for (const Verb &verb :
+             {Verb{.kind = VerbKind::Migrate, .vmid = 200},
+              Verb{.kind = VerbKind::Replicate, .vmid = 200}, unprotect200,
+              Verb{VerbKind::Maintenance, nodeName(2)}, Verb{VerbKind::EmptyNode, nodeName(2)},
+              Verb{VerbKind::RebootNode, nodeName(2)}, Verb{VerbKind::ShutDownNode, nodeName(2)}}) {
+            const ActionPlan plan = office.cluster.plan(verb);
+            QVERIFY2(!plan.blocked() && plan.confirmation.expected.endsWith(u"200 on node1"),
+                     qPrintable(logText(plan.title) + logText(plan.findings.value(0).text)));
+        }
+    }
+
+    void aReplicationApprovedBeforeAFailoverErasesNothing()
+    {
+        FailedOffice office(Watched::No, u"wait 100"_s);
+        const ActionPlan approved = office.cluster.plan({.kind = VerbKind::Replicate, .vmid = 200});
+        QCOMPARE(approved.confirmation.kind, ConfirmationKind::OneClick);
+        office.cluster.play(u"power-off node1; wait 300"_s);
+        office.noteLastWrites();
+        QCOMPARE(office.run(office.plan(VerbKind::PowerOn)), QString());
+        QVERIFY(office.run(approved).contains(u"This loss was not confirmed"));
+        QCOMPARE(office.erasedVolumes(), QStringList());
+    }
+
+    void aJobIsNotResumedOverAVolumeThatChangedAfterItsCopy()
+    {
+        FailedOffice office;
+        const ActionPlan plan = office.cluster.plan(restoreNode1);
+        office.beforeCommand = [&office](const Command &command) {
+            if (command.shownAs == u"zfs get guid")
+                office.cluster.office()
+                    .host(1)
+                    .local()
+                    .pool.volumes.at("subvol-200-disk-0")
+                    .writes[999]++;
+        };
+        QVERIFY(office.run(plan).contains(u"This loss was not confirmed"));
+        QVERIFY(office.cluster.state().shared.jobs.at(200).disabled);
+    }
+
+    void aNodeThatKeepsItsWritesGetsNoLossConfirmation()
+    {
+        FailedOffice hung(
+            Watched::No,
+            u"wait 100; power-off node1; wait 300; power-on node1; wait 5; hang node1; wait 30"_s);
+        for (const VerbKind kind : {VerbKind::PowerOff, VerbKind::PowerCycle, VerbKind::Fence})
+            QCOMPARE(hung.plan(kind).confirmation.expected, u"node1"_s);
+        QCOMPARE(FailedOffice().plan(VerbKind::PowerOn).confirmation.kind,
+                 ConfirmationKind::OneClick);
+    }
+
+    void aLinkIsRepairedOnlyAfterThePause()
+    {
+        FailedOffice office;
+        office.cluster.play(u"cut sync; power-on node1; wait 300"_s);
+        const auto advice = [&office] {
+            const Problems problems = office.problems();
+            return logText(
+                firstWith(problems, &Problem::specificCode, u"corosync.link"_s)->nextStep);
+        };
+        QVERIFY2(advice().startsWith(u"To keep the newer writes, pause"), qPrintable(advice()));
+        QCOMPARE(office.run(office.plan(VerbKind::PauseReplication)), QString());
+        QVERIFY(advice().startsWith(u"Check the cable"));
+        office.cluster.play(u"heal sync; wait 2400"_s);
+        QCOMPARE(office.erasedVolumes(), QStringList());
     }
 
     void theBannerMentionsTheWrites()

@@ -61,6 +61,12 @@ scene_failure()
     act ha take-over 105 --confirm 105
     runs 105 node1
 
+    behaviour "powering the node on keeps its last writes, and a script cannot erase them unasked"
+    act power node2 on
+    expect printed 'Pause these replication jobs'
+    expect fails ctl replicate 103 --yes --reason "a test"
+    expect printed 'lose writes of 103 on node2'
+
     behaviour "the node returns with its last writes saved, until they are discarded"
     act node restore node2
     expect printed 'These guests wrote on node2'

@@ -25,6 +25,7 @@ public:
     // failed to (its facts then carry the error). Slow probes (LVM, iSCSI, qm) are not repeated;
     // the store has their age. Never null.
     virtual QFuture<SnapshotPtr> fresh() = 0;
+    virtual void relistVolumes() { } // the next fresh() waits for the result
     virtual SnapshotPtr latest() const = 0; // never null
     // Suspends the probes that open block devices on these machines while an action runs. They
     // would hold a DRBD device open and make `secondary` fail.

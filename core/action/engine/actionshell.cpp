@@ -300,6 +300,12 @@ SnapshotPtr ActionShell::freshSnapshot()
     return awaitSnapshot([](ActionReach &reach) { return reach.fresh(); });
 }
 
+void ActionShell::relistVolumes()
+{
+    QMetaObject::invokeMethod(
+        &m_main, [reach = &m_reach] { reach->relistVolumes(); }, Qt::QueuedConnection);
+}
+
 SnapshotPtr ActionShell::latestSnapshot()
 {
     return awaitSnapshot(

@@ -64,6 +64,7 @@ public:
     Expected<void> order(const BmcRoute &of, BmcOperation order) override;
     // Returns missingSnapshot() after a stop or a timeout.
     SnapshotPtr freshSnapshot() override;
+    void relistVolumes() override;
     SnapshotPtr latestSnapshot() override;
     // Also returns false when the deadline passes.
     bool sleepFor(std::chrono::milliseconds time) override;

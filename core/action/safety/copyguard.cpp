@@ -22,7 +22,14 @@ constexpr int pollsBeforeLossRefusal = 5;
 bool mayLoseWrites(const CopyEffects &effects)
 {
     return std::ranges::any_of(effects.all(), [](const CopyEffect &effect) {
-        return effect.kind != CopyEffectKind::Protects;
+        return effect.kind != CopyEffectKind::Protects && effect.kind != CopyEffectKind::Pauses;
+    });
+}
+
+bool overwritesCopy(const CopyEffects &effects)
+{
+    return std::ranges::any_of(effects.all(), [](const CopyEffect &effect) {
+        return effect.kind == CopyEffectKind::Erases || effect.kind == CopyEffectKind::Replicates;
     });
 }
 
@@ -46,6 +53,9 @@ void applyProtection(const CopyEffects &effects, QList<VolumeCopies> &copies)
                 if (effect.kind == CopyEffectKind::Protects && copy.node == effect.node
                     && isInScope(volume, effect.scope))
                     copy.ownWrites = OwnWrites::None;
+                if (effect.kind == CopyEffectKind::Pauses && volume.isAsynchronous
+                    && copy.reconnection != Reconnection::Keeps && isInScope(volume, effect.scope))
+                    copy.reconnection = Reconnection::ErasesOnRequest;
             }
         }
     }
@@ -168,6 +178,8 @@ Expected<void> checkCopies(Shell &shell, const StepInfo &step)
     if (!mayLoseWrites(step.copies))
         return {};
     for (int poll = 1;; ++poll) {
+        if (overwritesCopy(step.copies))
+            shell.relistVolumes();
         const SnapshotPtr now = shell.freshSnapshot();
         if (now->machines.isEmpty())
             return refused(

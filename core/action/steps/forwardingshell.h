@@ -32,6 +32,7 @@ public:
         return m_shell.order(of, order);
     }
     SnapshotPtr freshSnapshot() override { return m_shell.freshSnapshot(); }
+    void relistVolumes() override { m_shell.relistVolumes(); }
     SnapshotPtr latestSnapshot() override { return m_shell.latestSnapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override { return m_shell.sleepFor(time); }
     bool isAbortRequested() const override { return m_shell.isAbortRequested(); }

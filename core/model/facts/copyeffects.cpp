@@ -49,6 +49,16 @@ CopyEffects CopyEffects::returns(const NodeName &node)
     return only({CopyEffectKind::Returns, node});
 }
 
+CopyEffects CopyEffects::replicates(const QList<int> &guests)
+{
+    return guests.isEmpty() ? none() : only({CopyEffectKind::Replicates, {}, {.guests = guests}});
+}
+
+CopyEffects CopyEffects::pauses(const QList<int> &guests)
+{
+    return guests.isEmpty() ? none() : only({CopyEffectKind::Pauses, {}, {.guests = guests}});
+}
+
 CopyEffects CopyEffects::protects(const NodeName &node, const CopyScope &scope)
 {
     return only({CopyEffectKind::Protects, node, scope});

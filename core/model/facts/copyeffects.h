@@ -17,6 +17,8 @@ enum class CopyEffectKind : quint8 {
     FailsOver, // the same after a fence or a power command, which must stay possible
     Reconnects, // the replication resumes between the nodes as they are
     Returns, // the node boots or rejoins, and the replication resumes
+    Replicates, // a ZFS job or a migration overwrites the copy on the node without the guest
+    Pauses, // ZFS jobs no longer run by themselves
     Protects, // saves the node's writes, or keeps the replication from erasing them
 };
 
@@ -53,6 +55,8 @@ public:
     static CopyEffects returns(const NodeName &node);
     static CopyEffects restarts(const NodeName &node) { return evacuates(node) + returns(node); }
     static CopyEffects resets(const NodeName &node) { return failsOver(node) + returns(node); }
+    static CopyEffects replicates(const QList<int> &guests);
+    static CopyEffects pauses(const QList<int> &guests);
     static CopyEffects protects(const NodeName &node, const CopyScope &scope = {});
 
     const QList<CopyEffect> &all() const { return m_effects; }

@@ -41,8 +41,7 @@ bool mayHaveLostItsBase(const GuestReplication &job, const Machine &owner, const
     if (!old.zfsVolumes.value)
         return !isMachineReachable(old);
     return (!run.running || !isMachineReachable(old))
-        && firstOf(volumes,
-                   [](const VolumeReplica &volume) { return volume.existsOnTarget == true; });
+        && firstWith(volumes, &VolumeReplica::existsOnTarget, true);
 }
 
 std::optional<FailedOverGuest> failedOverGuestOf(const NodeFact<GuestStorage> &node,

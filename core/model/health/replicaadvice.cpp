@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/newerwrites.h"
 
 namespace Core
 {
@@ -38,10 +39,34 @@ void mentionNewerWrites(Problem &lost, const Problems &problems, const ClusterSn
     if (lost.kind == ProblemKind::NodeLost && machineOf(snapshot, lost.node).order)
         return;
     lost.nextStep = writes->remedy == Remedy::PauseReplication
-        ? Message::tr(
-            "Restore redundancy saves its newer writes. If you start the node by hand, pause "
-            "replication first")
+        ? Message::tr("Restore redundancy saves its newer writes. Pause replication before you "
+                      "start or reconnect %1 by hand",
+                      {lost.node.text()})
         : Message::tr("Replication is paused. Restore redundancy saves its newer writes");
+}
+
+bool advisesNetworkRepair(const Problem &problem)
+{
+    using enum ProblemKind;
+    return problem.kind == NodesSeparated || problem.kind == QuorumLost
+        || problem.kind == NetworkLost || problem.specificCode == u"corosync.link";
+}
+
+// Only the broken network keeps the jobs from running.
+void pauseBeforeNetworkRepair(Problems &problems, const ClusterSnapshot &snapshot)
+{
+    if (!firstOf(problems, advisesNetworkRepair))
+        return;
+    QList<FailedOverGuest> running = newerWritesOf(snapshot);
+    running.removeIf([](const FailedOverGuest &writes) { return writes.job.disabled; });
+    for (Problem &problem : problems) {
+        if (running.isEmpty() || !advisesNetworkRepair(problem))
+            continue;
+        problem.nextStep = problem.nextStep.isEmpty()
+            ? newerWritesAdvice(running)
+            : Message::tr("%1. Only then: %2",
+                          {MessageList{newerWritesAdvice(running)}, MessageList{problem.nextStep}});
+    }
 }
 } // namespace
 
@@ -76,6 +101,7 @@ void guardAdviceOnReplicas(Problems &problems, const ClusterSnapshot &snapshot)
         if (problem.kind == ProblemKind::NodeLost || problem.kind == ProblemKind::SwitchedOff)
             mentionNewerWrites(problem, problems, snapshot);
     }
+    pauseBeforeNetworkRepair(problems, snapshot);
     for (const Problem &cause : Problems(problems)) {
         const bool isOnlyCopy = cause.specificCode == u"replica.only-copy";
         const bool hasNewerWrites = cause.kind == ProblemKind::NewerWrites;

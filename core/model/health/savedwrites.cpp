@@ -43,19 +43,31 @@ QList<SavedWrites> savedWritesOf(const ClusterSnapshot &snapshot)
     return all;
 }
 
+QList<ReplicatedVolume> replicatedVolumesOf(int guest, const GuestStorage &files)
+{
+    QList<ReplicatedVolume> volumes;
+    for (const GuestDisk &disk : startupOf(guest, files).disks + files.kept) {
+        if (disk.guest != guest)
+            continue;
+        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
+        if (!storage || !isReplicable(disk, *storage) || isCloudInit(disk))
+            continue;
+        const ReplicatedVolume volume{disk.storage + u':' + disk.volume,
+                                      storage->dataset + u'/' + disk.volume.section(u'/', -1)};
+        if (!volumes.contains(volume))
+            volumes << volume;
+    }
+    return volumes;
+}
+
 QStringList replicatedDatasetsOf(int guest, const ClusterSnapshot &snapshot)
 {
     const auto nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
-    const GuestStorage &files = nodes.front().reported;
     QStringList datasets;
-    for (const GuestDisk &disk : startupOf(guest, files).disks + files.kept) {
-        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
-        if (disk.guest == guest && storage && isReplicable(disk, *storage) && !isCloudInit(disk))
-            datasets << storage->dataset + u'/' + disk.volume.section(u'/', -1);
-    }
-    datasets.removeDuplicates();
+    for (const ReplicatedVolume &volume : replicatedVolumesOf(guest, nodes.front().reported))
+        datasets << volume.dataset;
     return datasets;
 }
 

@@ -17,6 +17,13 @@ struct SavedWrites {
 };
 
 QList<SavedWrites> savedWritesOf(const ClusterSnapshot &snapshot); // as each node last listed them
+struct ReplicatedVolume {
+    QString name; // "tank:vm-100-disk-0"
+    QString dataset;
+    friend bool operator==(const ReplicatedVolume &, const ReplicatedVolume &) = default;
+};
+// What a job of the guest replicates, including its unused disks.
+QList<ReplicatedVolume> replicatedVolumesOf(int guest, const GuestStorage &files);
 // The datasets that the guest's job replicates, and those of them that `node` last listed.
 QStringList replicatedDatasetsOf(int guest, const ClusterSnapshot &snapshot);
 QStringList listedDatasetsOf(int guest, const Machine &node, const ClusterSnapshot &snapshot);

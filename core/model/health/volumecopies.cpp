@@ -3,6 +3,7 @@
 #include "core/model/health/volumecopies.h"
 
 #include "core/model/health/drbdcopies.h"
+#include "core/model/health/zfscopies.h"
 
 namespace Core
 {
@@ -31,7 +32,7 @@ CopyStatus VolumeCopies::statusOn(const NodeName &node) const
 
 QList<VolumeCopies> copiesOf(const ClusterSnapshot &snapshot)
 {
-    return drbdCopiesOf(snapshot);
+    return drbdCopiesOf(snapshot) + zfsCopiesOf(snapshot);
 }
 
 VolumeCopies copiesForGuest(VolumeCopies volume, const GuestView &guest)

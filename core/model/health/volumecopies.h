@@ -15,6 +15,7 @@ enum class OwnWrites : quint8 { None, Possible, Certain };
 // What the cluster does to a copy's own writes once the replication resumes.
 enum class Reconnection : quint8 {
     Keeps,
+    ErasesOnRequest, // the next run of a ZFS job, which no reconnection starts
     ErasesAfterRestart, // if its node has booted or rejoined meanwhile
     Erases,
 };

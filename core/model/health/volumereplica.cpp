@@ -262,10 +262,7 @@ VolumeReplica compareVolume(const GuestDisk &disk, const Storage &storage, const
     volume.checkAbsentOriginal();
 
     VolumeReplica result = volume.result;
-    if (volume.source.isListed)
-        result.existsOnSource = volume.source.exists;
-    if (volume.target.isListed)
-        result.existsOnTarget = volume.target.exists;
+    result.existsOnTarget = volume.target.exists;
     if (const ReplicationSnapshot *sent
         = volume.source.snapshotAt(result.takenAt.value_or(QDateTime())))
         result.writtenSince = sent->writtenSince;

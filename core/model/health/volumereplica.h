@@ -28,9 +28,7 @@ struct VolumeReplica {
     std::optional<Bytes> writtenOnTarget = {};
     Message detail = {}; // why it is not current; may be empty
     bool awaitsListing = false; // a new listing of both nodes would settle its state
-    // Unset unless the node's last listing covers the storage.
-    std::optional<bool> existsOnSource = {};
-    std::optional<bool> existsOnTarget = {};
+    bool existsOnTarget = false; // in its last listing
 
     std::optional<std::chrono::milliseconds> ageAt(const QDateTime &now) const;
 };

@@ -72,6 +72,12 @@ void LossFinder::check(const VolumeCopies &volume)
         case CopyEffectKind::Returns:
             checkReconnection(volume, copy);
             break;
+        case CopyEffectKind::Replicates:
+            if (volume.isAsynchronous && copy.reconnection != Reconnection::Keeps
+                && copy.ownWrites != OwnWrites::None)
+                add(volume, copy);
+            break;
+        case CopyEffectKind::Pauses:
         case CopyEffectKind::Protects:
             break;
         }
@@ -92,6 +98,9 @@ void LossFinder::checkUnreportedVolumes(const QList<VolumeCopies> &all)
 void LossFinder::checkErasure(const VolumeCopies &volume, const NodeCopy &copy)
 {
     NodeCopy erased = copy;
+    // A replica is redundant only while its original is seen to exist.
+    if (!copy.isMissing && volume.isAsynchronous && !volume.otherThan(copy.node).isReadable)
+        erased.ownWrites = std::max(erased.ownWrites, OwnWrites::Possible);
     if (!copy.isMissing && volume.otherThan(copy.node).isMissing)
         erased.ownWrites = OwnWrites::Certain;
     if (appliesTo(copy) && erased.ownWrites != OwnWrites::None)
@@ -231,7 +240,7 @@ Message lossText(const WriteLoss &loss)
                                loss.startsOn.text()};
     if (!loss.startsOn.isEmpty())
         return Message::tr("%1 would start on %3, and lose %2", args);
-    if (loss.cause == CopyEffectKind::Erases)
+    if (loss.cause == CopyEffectKind::Erases || loss.cause == CopyEffectKind::Replicates)
         return Message::tr("%1 would lose %2", args.first(2));
     return Message::tr("Once the replication resumes, %1 would lose %2", args.first(2));
 }

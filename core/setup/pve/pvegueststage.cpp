@@ -11,6 +11,7 @@
 #include "core/setup/pve/watchdogstage.h"
 #include "core/setup/pve/zfsstoragestage.h"
 #include "core/setup/quorumstage.h"
+#include "core/stack/pve/replicateplan.h"
 
 namespace Core
 {
@@ -172,6 +173,8 @@ void undoPveGuest(const StageRequest &request, ActionPlan &plan)
         plan.steps.push_back(pveDeleteRecordsStep(state.spec, {guest->record("ha")}));
     if (addedJob)
         plan.steps.push_back(deleteJobStep(state.spec, replicatedGuestOf(*guest, state)));
+    if (addedJob)
+        requireOriginals(plan, guest->id, request.snapshot);
     plan.title = Message::tr("Remove guest %1 from HA and replication", {guest->idText()});
     plan.confirmation = {ConfirmationKind::TypeName, guest->idText(), false};
     plan.changes.failoverUnpredicted = true;

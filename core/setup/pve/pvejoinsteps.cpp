@@ -131,7 +131,7 @@ Step joinStep(const SetupNode &founder, const SetupNode &joining, const QStringL
     const Command joined = visibleScript(joinedScript, {joining.name.text()});
     const Message apart = Message::tr("%1 has not joined the cluster.", {joining.name.text()});
     return transientUnitStep({.title = Message::tr("Join %1 to the cluster", {joining.name.text()}),
-                              .copies = CopyEffects::none(),
+                              .copies = CopyEffects::returns(joining.name),
                               .timeout = 10min,
                               .pointOfNoReturn = true},
                              {joining.name, commandLine(args)},

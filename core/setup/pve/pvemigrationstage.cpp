@@ -71,7 +71,7 @@ std::vector<Step> allPveMigrationSteps(const SetupSpec &spec)
         const QString target = spec.peerOf(source).name.text();
         steps.push_back(stepWithStateTests(
             {.title = Message::tr("Migrate %1 to %2", {guest.idText(), target}),
-             .copies = CopyEffects::none()},
+             .copies = CopyEffects::replicates({guest.id})},
             {{source, commandLine({u"ha-manager"_s, u"migrate"_s, guest.service(), target})}}, {}));
     }
     return steps;

@@ -327,13 +327,13 @@ Expected<void> HaWatch::await(Shell &shell)
 
 // The wait is in execute(), because only its errors count as failures. verify() reports the other
 // results of the wait, and waits by itself if the command's reply was lost.
-Step haCommandStep(const NodeName &on, Message title, const QStringList &args, const HaGoal &goal,
-                   std::chrono::seconds timeout)
+Step haCommandStep(const NodeName &on, Message title, const CopyEffects &copies,
+                   const QStringList &args, const HaGoal &goal, std::chrono::seconds timeout)
 {
     const Command command{.program = QStringLiteral("ha-manager"),
                           .arguments = args,
                           .timeout = 30s}; // Perl starts in 0.5 s, then writes a file
-    Step step = managerStep(on, std::move(title), CopyEffects::none(), command, {}, timeout);
+    Step step = managerStep(on, std::move(title), copies, command, {}, timeout);
     step.info.runsUnattended = true;
     const auto result = std::make_shared<std::optional<Expected<void>>>();
     step.execute = [=, send = step.execute](Shell &shell) -> Expected<void> {

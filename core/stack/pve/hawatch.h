@@ -35,8 +35,8 @@ struct HaGoal {
 
 // Runs `ha-manager` with the given arguments and waits for the goal. Fails with the cluster's
 // reason when a start, stop or move fails, or when the manager drops the command.
-Step haCommandStep(const NodeName &on, Message title, const QStringList &args, const HaGoal &goal,
-                   std::chrono::seconds timeout);
+Step haCommandStep(const NodeName &on, Message title, const CopyEffects &copies,
+                   const QStringList &args, const HaGoal &goal, std::chrono::seconds timeout);
 // Waits likewise for a goal that the manager reaches without a command.
 Step haWatchStep(Message title, const HaGoal &goal, std::chrono::seconds timeout);
 } // namespace Core

@@ -4,7 +4,6 @@
 
 #include "core/action/steps/testedstep.h"
 #include "core/base/nodescript.h"
-#include "core/model/health/replicationjob.h"
 #include "core/stack/pve/replicationrun.h"
 
 namespace Core
@@ -40,6 +39,14 @@ Step switchJobsStep(StepInfo info, const NodeName &by, const QStringList &jobs,
     return stepWithStateTests(std::move(info), commands, tests);
 }
 
+QList<int> guestsOfJobs(const QStringList &jobs)
+{
+    QList<int> guests;
+    for (const QString &job : jobs)
+        guests << job.section(u'-', 0, 0).toInt();
+    return guests;
+}
+
 ReplicationRun replicationRunOf(const GuestJob &job)
 {
     return {job.guest, job.id, {job.source, job.target}};
@@ -65,7 +72,7 @@ Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QSt
         = commandLine({u"pvesr"_s, u"create-local-job"_s, job.id, job.target.text(),
                        u"--schedule"_s, u"*/%1"_s.arg(interval.count()), u"--comment"_s, comment});
     return stepWithStateTests({.title = Message::tr("Create the replication job %1", {job.id}),
-                               .copies = CopyEffects::none()},
+                               .copies = CopyEffects::replicates({job.guest})},
                               {{job.source, create}},
                               {{job.source, visibleScript(hasJobScript, {job.id}),
                                 Message::tr("The replication job %1 does not exist.", {job.id})}});
@@ -74,7 +81,7 @@ Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QSt
 Step runJobStep(const GuestJob &job)
 {
     return {{.title = Message::tr("Replicate guest %1 now", {QString::number(job.guest)}),
-             .copies = CopyEffects::none(),
+             .copies = CopyEffects::replicates({job.guest}),
              .preview = previewOn(job.source, replicationRunOf(job).command()),
              .timeout = 12h},
             [job](Shell &shell) { return replicationRunOf(job).execute(shell); },
@@ -85,7 +92,7 @@ Step pauseJobsStep(const NodeName &by, const QStringList &jobs)
 {
     return switchJobsStep(
         {.title = Message::tr("Pause these replication jobs: %1", {jobs.join(u", ")}),
-         .copies = CopyEffects::none(),
+         .copies = CopyEffects::pauses(guestsOfJobs(jobs)),
          .leftOnCancel = Message::tr("Replication stays paused")},
         by, jobs, u"disable"_s);
 }
@@ -94,31 +101,17 @@ Step resumeJobsStep(const NodeName &by, const QStringList &jobs)
 {
     return switchJobsStep(
         {.title = Message::tr("Resume these replication jobs: %1", {jobs.join(u", ")}),
-         .copies = CopyEffects::none(),
+         .copies = CopyEffects::replicates(guestsOfJobs(jobs)),
          .pointOfNoReturn = true},
         by, jobs, u"enable"_s);
-}
-
-Expected<void> checkOriginalsExist(int guest, const ClusterSnapshot &snapshot)
-{
-    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
-        if (job.guest != guest)
-            continue;
-        for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
-            if (volume.existsOnSource != true && volume.existsOnTarget != false)
-                return refused(Message::tr("The replica of %1 on %2 may be its only copy",
-                                           {volume.volume, volume.target.text()}));
-        }
-    }
-    return {};
 }
 
 Step deleteJobStep(const GuestJob &job)
 {
     const NodeName &source = job.source;
-    const Step deletion = stepWithStateTests(
+    return stepWithStateTests(
         {.title = Message::tr("Delete the replication job %1 and its replica", {job.id}),
-         .copies = CopyEffects::none(),
+         .copies = CopyEffects::erases(job.target, {.guests = {job.guest}}),
          .timeout = 10min,
          .pointOfNoReturn = true,
          .mayStopWatching = true},
@@ -128,6 +121,5 @@ Step deleteJobStep(const GuestJob &job)
               R"(test -e "$BINOME_ROOT"/etc/pve/.members && ! grep -xF "local: $1" "$BINOME_ROOT"/etc/pve/replication.cfg)",
               {job.id}),
           Message::tr("The replication job %1 still exists.", {job.id})}});
-    return onlyIf(std::bind_front(checkOriginalsExist, job.guest), deletion);
 }
 } // namespace Core

@@ -22,8 +22,6 @@ Step runJobStep(const GuestJob &job);
 // Disables or enables the jobs, from any node with quorum.
 Step pauseJobsStep(const NodeName &by, const QStringList &jobs);
 Step resumeJobsStep(const NodeName &by, const QStringList &jobs);
-// Whether the guest's own node is known to have each volume that has a replica.
-Expected<void> checkOriginalsExist(int guest, const ClusterSnapshot &snapshot);
 // Deletes the job and the replica. Proxmox VE does not check that the original exists.
 Step deleteJobStep(const GuestJob &job);
 } // namespace Core

@@ -303,7 +303,7 @@ void checkGuestCanMove(ActionPlan &plan, const GuestView &guest, const NodeName 
     if (guest.hosts.value(0, guest.home) == target)
         return;
     requireOriginals(plan, guest.id, snapshot);
-    warnOfErasedWrites(plan, guest.id, snapshot);
+    adviseSavingWrites(plan, guest.id, snapshot);
     addMoveObstacles(plan, guest, target, mode, snapshot);
 }
 

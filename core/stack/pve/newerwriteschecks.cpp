@@ -4,7 +4,6 @@
 
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
-#include "core/model/facts/firstof.h"
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/pve/harules.h"
@@ -14,42 +13,9 @@ namespace Core
 {
 namespace
 {
-// A migration runs the replication job even if the job is disabled.
-void warnOfErasingFailback(ActionPlan &plan, const FailedOverGuest &writes,
-                           const ClusterSnapshot &snapshot)
+bool bringsNodeBack(const Step &step, const NodeName &node)
 {
-    const PveHaStatus *status = currentHaStatus(snapshot);
-    const HaService *service = serviceOf(writes.job.guest, snapshot);
-    if (!status || !service)
-        return;
-    if (const PveHaRule *rule
-        = findFailbackRule(service->name, writes.oldNode, writes.owner, *status))
-        warn(plan, "data.failback",
-             Message::tr("HA will migrate %1 back to %2 (%3), which erases the newer writes even "
-                         "while replication is paused. To keep them, disable failback first",
-                         {writes.guestName, writes.oldNode.text(), rule->name}),
-             "rule 13");
-}
-
-// The texts contain no figures, because a plan that changes must be confirmed again.
-void warnOfDivergedVolumes(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot)
-{
-    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
-        if (job.guest != guest)
-            continue;
-        for (const VolumeReplica &volume : volumeReplicasOf(job, snapshot)) {
-            if (volume.state != VolumeState::Diverged)
-                continue;
-            const QList<Argument> fault{MessageList{volume.detail}};
-            warn(plan, "replica.diverged",
-                 volume.writtenOnTarget
-                     ? Message::tr("%1. This action erases them", fault)
-                     : Message::tr(
-                         "%1. Replication overwrites that volume, or fails until it is removed",
-                         fault),
-                 "rule 13", {machineOf(snapshot, volume.target).zfsVolumes.evidence});
-        }
-    }
+    return step.info.copies.all().contains(CopyEffect{CopyEffectKind::Returns, node});
 }
 } // namespace
 
@@ -78,34 +44,76 @@ void warnOfReplicaRestarts(ActionPlan &plan, const NodeName &node, const Cluster
              "rule 13");
 }
 
-void warnOfErasedWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot)
+void adviseSavingWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot)
 {
     if (!mayHaveNewerWrites(guest, snapshot))
-        return warnOfDivergedVolumes(plan, guest, snapshot);
+        return;
     for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
-        if (writes.job.guest != guest)
-            continue;
-        warn(plan, "data.newerWrites",
-             Message::tr("%1 may hold newer writes of %2 from before the failover, and this action "
-                         "erases them. %3",
-                         {writes.oldNode.text(), writes.guestName,
-                          MessageList{newerWritesAdvice({writes})}}),
-             "rule 13", writes.evidence);
-        if (plan.confirmation.kind != ConfirmationKind::TypeName) {
-            plan.confirmation.kind = ConfirmationKind::TypeName;
-            plan.confirmation.expected = writes.oldNode.text();
-        }
+        if (writes.job.guest == guest)
+            addFindingsOnce(plan,
+                            {{.id = QStringLiteral("data.newerWrites"),
+                              .severity = Severity::Warning,
+                              .text = Message::tr("To keep the newer writes on %1, use Restore "
+                                                  "redundancy first",
+                                                  {writes.oldNode.text()})}});
     }
 }
 
-void warnOfFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+CopyEffects copyEffectsOfMoves(const QList<int> &guests, const NodeName &target,
+                               const ClusterSnapshot &snapshot)
 {
-    for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
-        if (writes.oldNode == node)
-            warnOfErasingFailback(plan, writes, snapshot);
+    QList<int> replicated;
+    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
+        if (guests.contains(job.guest))
+            replicated << job.guest;
     }
-    if (plan.changes.nodes.contains(node)
-        && firstWith(plan.findings, &Finding::id, QStringLiteral("data.failback")))
-        plan.confirmation = {ConfirmationKind::TypeName, node.text(), true};
+    return CopyEffects::starts(guests, target) + CopyEffects::replicates(replicated);
+}
+
+void declareMovesOfShutdown(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    const bool isClean = verb.kind == VerbKind::RebootNode || verb.kind == VerbKind::ShutDownNode;
+    if (plan.steps.empty() || !isClean || !status || status->disarmed
+        || status->shutdownPolicy != PveShutdownPolicy::Migrate)
+        return;
+    QList<int> guests;
+    for (const GuestView &guest : guestsOn(verb.node, snapshot)) {
+        if (guest.service)
+            guests << guest.id;
+    }
+    CopyEffects &copies = plan.steps.front().info.copies;
+    copies = copies + copyEffectsOfMoves(guests, peerOf(snapshot, verb.node), snapshot);
+}
+
+CopyEffects copyEffectsOfFailback(ActionPlan &plan, const NodeName &node,
+                                  const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    QList<int> guests;
+    for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
+        const HaService *service = serviceOf(writes.job.guest, snapshot);
+        const PveHaRule *rule = status && service && writes.oldNode == node
+            ? findFailbackRule(service->name, node, writes.owner, *status)
+            : nullptr;
+        if (!rule)
+            continue;
+        guests << writes.job.guest;
+        warn(plan, "data.failback",
+             Message::tr("HA will migrate %1 back to %2 (%3), which erases the newer writes even "
+                         "while replication is paused. To keep them, disable failback first",
+                         {writes.guestName, node.text(), rule->name}),
+             "rule 13");
+    }
+    return CopyEffects::replicates(guests);
+}
+
+void declareFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const CopyEffects failback = copyEffectsOfFailback(plan, node, snapshot);
+    for (Step &step : plan.steps) {
+        if (bringsNodeBack(step, node))
+            step.info.copies = step.info.copies + failback;
+    }
 }
 } // namespace Core

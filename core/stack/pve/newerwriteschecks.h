@@ -4,16 +4,23 @@
 
 #include "core/plan/plan.h"
 
-// Warnings for the plans that endanger the writes that a failover has left on the old node.
+// What plans declare and say about the writes that a failover leaves on the old node. The copy
+// guard decides whether any are lost.
 namespace Core
 {
-// For a plan that replicates or migrates the guest, or deletes its replica. If writes are at risk,
-// the plan also requires a typed confirmation.
-void warnOfErasedWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot);
+// A migration runs the guest's replication job, even if that is paused.
+CopyEffects copyEffectsOfMoves(const QList<int> &guests, const NodeName &target,
+                               const ClusterSnapshot &snapshot);
+// Adds those of the HA shutdown policy "migrate" to a plan that reboots or shuts down a node.
+void declareMovesOfShutdown(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot);
+// The migrations by which HA would erase newer writes on the node. Adds the way to prevent them.
+CopyEffects copyEffectsOfFailback(ActionPlan &plan, const NodeName &node,
+                                  const ClusterSnapshot &snapshot);
+// Adds them to the steps that bring the node back.
+void declareFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 
-// For a plan that brings the node back. Requires a typed confirmation if HA would
-// erase them first.
-void warnOfFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+// For a plan that replicates or migrates the guest, or deletes its replica.
+void adviseSavingWrites(ActionPlan &plan, int guest, const ClusterSnapshot &snapshot);
 // For a plan that warns of a restart from the replica, so that no alert repeats the warning.
 void expectNewerWrites(ActionPlan &plan, int guest);
 // For a plan that cuts the power of a node with running guests.

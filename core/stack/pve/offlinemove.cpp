@@ -6,6 +6,7 @@
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/nodetask.h"
 #include "core/stack/pve/moveobstacles.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvesteps.h"
 
@@ -66,7 +67,7 @@ Step offlineMoveStep(const GuestDraft &draft, const NodeName &target)
     return taskStep({.title = restarts
                          ? Message::tr("Shut %1 down, move it to %2 and start it there", args)
                          : Message::tr("Move the stopped guest %1 to %2", args),
-                     .copies = CopyEffects::none(),
+                     .copies = copyEffectsOfMoves({draft.guest.id}, target, draft.snapshot),
                      .timeout = offlineMoveTimeout,
                      .pointOfNoReturn = true,
                      .mayStopWatching = true,

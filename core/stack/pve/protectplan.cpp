@@ -163,7 +163,7 @@ void addFirstReplications(ProtectDraft &draft)
             continue;
         checkJobPools(draft, guest.id, draft.files);
         requireOriginals(draft.plan, guest.id, draft.snapshot);
-        warnOfErasedWrites(draft.plan, guest.id, draft.snapshot);
+        adviseSavingWrites(draft.plan, guest.id, draft.snapshot);
         if (!existing)
             draft.add(createJobStep(job, protectedJobInterval, u"binome-protect"_s));
         else if (existing->disabled)
@@ -232,13 +232,12 @@ void addReplicaDeletion(ProtectDraft &draft, const GuestView &guest)
             {guestName(guest), guest.home.text()}));
     if (const Expected<void> healthy = isOriginalHealthy(draft.snapshot); !healthy)
         draft.block("protect.original", healthy.error().what);
-    if (const Expected<void> exist = checkOriginalsExist(guest.id, draft.snapshot); !exist)
-        draft.block("protect.original", exist.error().what);
+    requireOriginals(draft.plan, guest.id, draft.snapshot);
     draft.warn("protect.replica",
                Message::tr("The replica of %1 on %2 will be deleted. Its disks on %3 are kept",
                            {guestName(guest), draft.peerOf(guest).text(), guest.home.text()}));
     draft.requireTypedName(QString::number(draft.verb.vmid));
-    warnOfErasedWrites(draft.plan, guest.id, draft.snapshot);
+    adviseSavingWrites(draft.plan, guest.id, draft.snapshot);
     Step step = deleteJobStep(plannedJobOf(draft, guest));
     step.info.isSkippable = true;
     draft.add(onlyIf(both(guestAssignedCondition(guest.id, guest.home), isOriginalHealthy),

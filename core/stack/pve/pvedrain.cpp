@@ -53,7 +53,7 @@ Expected<void> clearHaError(Shell &shell, const NodeName &by, const GuestView &g
     return runNestedStep(
         shell,
         haCommandStep(by, Message::tr("Clear the HA error state of %1", {guestName(guest)}),
-                      {u"set"_s, name.text(), u"--state"_s, u"disabled"_s},
+                      CopyEffects::none(), {u"set"_s, name.text(), u"--state"_s, u"disabled"_s},
                       {.services = {{name, HaGoalState::ErrorCleared}}}, managerSettleTimeout));
 }
 

@@ -11,6 +11,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/replicationverdict.h"
+#include "core/model/health/zfscopies.h"
 #include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/pve/guestlocks.h"
@@ -81,7 +82,7 @@ Step releaseRejoinStep(const NodeName &node)
     };
     Step step = commandStep(
         {.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
-         .copies = CopyEffects::none(),
+         .copies = CopyEffects::returns(node),
          .timeout = bootTimeout,
          .mayStopWatching = true,
          .runsUnattended = true},
@@ -105,7 +106,7 @@ Step startAfterDrillStep(const GuestView &guest, const NodeName &node)
         });
     };
     return {{.title = Message::tr("Start %1 on %2", {guestName(guest), node.text()}),
-             .copies = CopyEffects::none(),
+             .copies = CopyEffects::starts({guest.id}, node),
              .preview = u"%1 start %2"_s.arg(guest.isContainer ? u"pct"_s : u"qm"_s).arg(guest.id),
              .timeout = 5min,
              .isSkippable = true},
@@ -114,27 +115,46 @@ Step startAfterDrillStep(const GuestView &guest, const NodeName &node)
 }
 
 // A job that failed while the node was down would be retried only minutes later.
-Step resumeReplicationStep()
+Step resumeReplicationStep(const QList<GuestReplication> &jobs, const QList<AcceptedLoss> &givenUp)
 {
-    const auto rerun = [](Shell &shell) {
+    const auto rerun = [givenUp](Shell &shell) {
         Expected<void> done;
         for (const GuestReplication &job : replicationJobsOf(*shell.freshSnapshot())) {
             const SnapshotPtr now = shell.freshSnapshot();
+            Step run = runJobStep({job.guest, job.id, peerOf(*now, job.target), job.target});
+            run.info.acceptedLosses = givenUp;
             if (done && !job.disabled
                 && assessReplicationJob(job, *now).state != ReplicaState::Current)
-                done = runNestedStep(
-                    shell, runJobStep({job.guest, job.id, peerOf(*now, job.target), job.target}));
+                done = runNestedStep(shell, run);
         }
         return done;
     };
+    QList<int> guests;
+    for (const GuestReplication &job : jobs) {
+        if (!job.disabled)
+            guests << job.guest;
+    }
     return {{.title = Message::tr("Bring the replicas up to date"),
-             .copies = CopyEffects::none(),
+             .copies = CopyEffects::replicates(guests),
              .preview = u"pvesr schedule-now JOB"_s,
              .timeout = 1h,
              .mayStopWatching = true,
              .runsUnattended = true},
             rerun,
             [](Shell &shell) { return awaitWithin(shell, 3min, checkReplicationIsCurrent); }};
+}
+
+// The plan names this loss, and its confirmation is typed.
+QList<AcceptedLoss> writesGivenUpByDrill(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const QList<GuestView> guests = guestsOn(node, snapshot);
+    QList<AcceptedLoss> losses;
+    for (const VolumeCopies &volume : zfsCopiesOf(snapshot)) {
+        const GuestView *guest = firstWith(guests, &GuestView::id, volume.guests.constFirst());
+        if (guest && guest->highlyAvailable)
+            losses.append({volume.volume, node});
+    }
+    return losses;
 }
 
 DrillMethod pveDrillMethod(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
@@ -173,13 +193,18 @@ DrillMethod pveDrillMethod(ActionPlan &plan, const Verb &verb, const ClusterSnap
                          {namesOf(replicated)}),
              "rule 13");
     if (!jobs.isEmpty())
-        method.recovery.push_back(resumeReplicationStep());
+        method.recovery.push_back(
+            resumeReplicationStep(jobs, writesGivenUpByDrill(node, snapshot)));
     return method;
 }
 } // namespace
 
 ActionPlan planPveNodeDrill(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    return planNodeDrill(pveDrillMethod, verb, snapshot);
+    ActionPlan plan = planNodeDrill(pveDrillMethod, verb, snapshot);
+    const QList<AcceptedLoss> givenUp = writesGivenUpByDrill(verb.node, snapshot);
+    for (Step &step : plan.steps)
+        step.info.acceptedLosses << givenUp;
+    return plan;
 }
 } // namespace Core

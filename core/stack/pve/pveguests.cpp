@@ -8,6 +8,7 @@
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/moveobstacles.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvesteps.h"
@@ -33,6 +34,8 @@ struct ManagedDraft : ManagedGuest {
     void requestHaState(const QString &state, const char *title, HaGoalState goal)
     {
         add(haCommandStep(by, message(title, {name(), verb.target.text()}),
+                          goal == HaGoalState::Running ? CopyEffects::starts({guest.id}, owner())
+                                                       : CopyEffects::none(),
                           {QStringLiteral("set"), sid().text(), QStringLiteral("--state"), state},
                           {.services = {{sid(), goal}}, .workers = {owner()}}, 600s));
     }
@@ -166,6 +169,7 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
         live ? Message::tr("Migrate %1 to %2 through the HA manager", {draft.name(), target.text()})
              : Message::tr("Stop %1 and start it on %2 through the HA manager",
                            {draft.name(), target.text()}),
+        copyEffectsOfMoves(draft.plan.changes.guests.keys(), target, draft.snapshot),
         {live ? QStringLiteral("migrate") : QStringLiteral("relocate"), draft.sid().text(),
          target.text()},
         goal, copies ? haDiskCopyTimeout : liveMoveTimeout));
@@ -188,6 +192,9 @@ void planStoppedMove(ManagedDraft &draft, const NodeName &target)
 {
     HaGoal goal = goalOfMove(draft, target, true);
     goal.services.first().state = HaGoalState::Stopped;
+    QList<int> moved;
+    for (const HaServiceGoal &service : std::as_const(goal.services))
+        moved << guestOfHaService(service.service);
     draft.plan.touches << target;
     checkOfflineMove(draft, target);
     checkHaTarget(draft.plan, target, draft.snapshot);
@@ -197,6 +204,7 @@ void planStoppedMove(ManagedDraft &draft, const NodeName &target)
     draft.add(haCommandStep(
         draft.by,
         Message::tr("Migrate %1 to %2 through the HA manager", {draft.name(), target.text()}),
+        copyEffectsOfMoves(moved, target, draft.snapshot),
         {QStringLiteral("migrate"), draft.sid().text(), target.text()}, goal, haDiskCopyTimeout));
 }
 

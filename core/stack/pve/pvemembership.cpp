@@ -60,7 +60,7 @@ void planAddToHa(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
     const HaServiceGoal goal{.service = sid,
                              .state = runs ? HaGoalState::Running : HaGoalState::Stopped,
                              .staysUp = true};
-    draft.add(haCommandStep(by, draft.plan.title,
+    draft.add(haCommandStep(by, draft.plan.title, CopyEffects::none(),
                             {isResource ? QStringLiteral("set") : QStringLiteral("add"), sid.text(),
                              QStringLiteral("--state"),
                              runs ? QStringLiteral("started") : QStringLiteral("stopped")},
@@ -125,7 +125,8 @@ void planRemoveFromHa(GuestDraft &draft, const NodeName &by, const PveHaStatus &
         Message::tr("The guest will keep running, but will not be recovered if its node fails"),
         "rule 19");
     warnOfLostRules(draft, status);
-    draft.add(haCommandStep(by, draft.plan.title, {QStringLiteral("remove"), sid.text()},
+    draft.add(haCommandStep(by, draft.plan.title, CopyEffects::none(),
+                            {QStringLiteral("remove"), sid.text()},
                             {.services = {{sid, HaGoalState::Removed}}}, 60s));
 }
 } // namespace

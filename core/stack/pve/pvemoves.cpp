@@ -9,6 +9,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/moveobstacles.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvedrain.h"
@@ -32,6 +33,10 @@ ActionPlan planLiveMigration(const Verb &verb, const GuestView &guest,
         return plan;
     const Move move{verb.vmid, guestName(guest), plan.touches.constFirst(),
                     plan.touches.constLast()};
+    for (Step &step : plan.steps) {
+        if (step.info.copies != CopyEffects::none())
+            step.info.copies = copyEffectsOfMoves({verb.vmid}, move.target, snapshot);
+    }
     // Insert the pre-check after the step that checks the nodes.
     plan.steps.insert(plan.steps.begin() + 1, preflightStep(move, false));
     if (noteReplicatedDisks(plan, guest, move.target, snapshot))

@@ -354,13 +354,14 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
     const HaGoal goal = enters ? planMaintenanceEntry(leaving) : planMaintenanceExit(leaving);
     if (plan.blocked())
         return plan;
-    plan.steps.push_back(
-        haCommandStep(by,
-                      enters ? Message::tr("Move all HA guests off %1", {node})
-                             : Message::tr("Allow HA guests on %1 again", {node}),
-                      {QStringLiteral("crm-command"), QStringLiteral("node-maintenance"),
-                       enters ? QStringLiteral("enable") : QStringLiteral("disable"), node},
-                      goal, nodeDrainTimeout));
+    plan.steps.push_back(haCommandStep(
+        by,
+        enters ? Message::tr("Move all HA guests off %1", {node})
+               : Message::tr("Allow HA guests on %1 again", {node}),
+        copyEffectsOfMoves(plan.changes.guests.keys(), enters ? leaving.peer : verb.node, snapshot),
+        {QStringLiteral("crm-command"), QStringLiteral("node-maintenance"),
+         enters ? QStringLiteral("enable") : QStringLiteral("disable"), node},
+        goal, nodeDrainTimeout));
     if (!enters) {
         plan.steps.back()
             = withLockedGuestReturn(plan.steps.back(), verb.node, plan.changes.guests.keys());
@@ -373,6 +374,10 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
 ActionPlan planPvePower(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     ActionPlan plan = planCorosyncNodeWith(verb, snapshot, planShutdownPolicy);
+    // A watchdog, unlike a BMC fence, never powers the node on again.
+    if (!plan.steps.empty() && (verb.kind == VerbKind::PowerOff || verb.kind == VerbKind::Fence))
+        plan.steps.front().info.copies = CopyEffects::failsOver(verb.node);
+    declareMovesOfShutdown(plan, verb, snapshot);
     // Cutting the power must stay possible, and a shutdown also recovers the stopped guests.
     if (!plan.blocked() && plan.changes.nodes.contains(verb.node) && verb.kind != VerbKind::PowerOn
         && verb.kind != VerbKind::RebootNode)

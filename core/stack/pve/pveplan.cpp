@@ -14,6 +14,7 @@
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/protectplan.h"
 #include "core/stack/pve/pvedrill.h"
 #include "core/stack/pve/pveguests.h"
@@ -129,8 +130,11 @@ ActionPlan planHaArming(const Verb &verb, const ClusterSnapshot &snapshot)
     const HaGoal goal = armingGoalOf(plan, arms, snapshot);
     if (plan.blocked())
         return plan;
+    CopyEffects copies = arms ? CopyEffects::startsWaiting() : CopyEffects::none();
+    for (const NodeName &node : arms ? goal.workers : QList<NodeName>())
+        copies = copies + copyEffectsOfFailback(plan, node, snapshot);
     plan.steps.push_back(haCommandStep(
-        by, arms ? Message::tr("Arm the HA manager") : Message::tr("Disarm the HA manager"),
+        by, arms ? Message::tr("Arm the HA manager") : Message::tr("Disarm the HA manager"), copies,
         arms ? QStringList{QStringLiteral("crm-command"), QStringLiteral("arm-ha")}
              : QStringList{QStringLiteral("crm-command"), QStringLiteral("disarm-ha"),
                            QStringLiteral("freeze")},

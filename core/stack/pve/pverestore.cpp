@@ -55,7 +55,7 @@ QStringList idsOfJobs(const GuestJobs &jobs, std::optional<bool> disabled = {})
     return ids;
 }
 
-GuestVolumes replicatedVolumesOf(int guest, const ClusterSnapshot &snapshot)
+GuestVolumes guestVolumesOf(int guest, const ClusterSnapshot &snapshot)
 {
     const auto nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     const VmName name
@@ -99,8 +99,6 @@ void addReplicationPause(PlanDraft &draft)
     const QStringList running = idsOfJobs(overwritingJobs(node, draft.snapshot), false);
     if (!running.isEmpty())
         draft.add(pauseJobsStep(peer, running));
-    if (draft.verb.kind != VerbKind::RestoreNode || !needsHoldFromFailback(node, draft.snapshot))
-        warnOfFailback(draft.plan, node, draft.snapshot);
 }
 
 // A job that the administrator has disabled stays so.
@@ -141,8 +139,11 @@ Expected<void> runJobsTogether(Shell &shell, const GuestJobs &jobs, const QList<
 
 Step replicateAllStep(const NodeName &node, const GuestJobs &jobs, const ClusterSnapshot &snapshot)
 {
+    QList<int> guests;
+    for (const GuestReplication &job : jobs)
+        guests << job.guest;
     return {{.title = Message::tr("Copy the data to %1", {node.text()}),
-             .copies = CopyEffects::none(),
+             .copies = CopyEffects::replicates(guests),
              .preview = u"pvesr schedule-now "_s + idsOfJobs(jobs).join(u"\npvesr schedule-now "),
              .timeout = 72h,
              .mayStopWatching = true,
@@ -178,7 +179,7 @@ void addReplicaCopy(PlanDraft &draft)
         !overwriting.isEmpty()) {
         QList<GuestVolumes> guests;
         for (const GuestReplication &job : overwriting)
-            guests << replicatedVolumesOf(job.guest, draft.snapshot);
+            guests << guestVolumesOf(job.guest, draft.snapshot);
         draft.warn("restore.saves",
                    Message::tr("If these guests wrote on %1 after their last replication, a "
                                "read-only copy of their disks is saved there: %2",
@@ -250,7 +251,11 @@ ActionPlan planPveRestoration(const Verb &verb, const ClusterSnapshot &snapshot)
         .replicas = ReplicaRestoration{.isComplete = areJobsCurrent,
                                        .addPause = addReplicationPause,
                                        .addCopy = addReplicaCopy}};
-    return planRestoration(stack, verb, snapshot);
+    ActionPlan plan = planRestoration(stack, verb, snapshot);
+    if (!plan.blocked() && !needsHoldFromFailback(verb.node, snapshot)
+        && !isInHaMaintenance(verb.node, snapshot))
+        declareFailback(plan, verb.node, snapshot);
+    return plan;
 }
 
 ActionPlan planReplicationPause(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -264,6 +269,7 @@ ActionPlan planReplicationPause(const Verb &verb, const ClusterSnapshot &snapsho
     draft.plan.touches = {peer};
     checkNode(draft.plan, peer, snapshot);
     addReplicationPause(draft);
+    declareFailback(draft.plan, verb.node, snapshot);
     if (draft.plan.steps.empty())
         draft.block(
             "replicate.nothing",

@@ -86,7 +86,7 @@ Step replicateStep(const GuestReplication &job, const NodeName &source)
         return conditionNotMetError(Message::tr("The replication has not finished yet."));
     };
     return {{.title = Message::tr("Run the replication job %1", {job.id}),
-             .copies = CopyEffects::none(),
+             .copies = CopyEffects::replicates({job.guest}),
              .preview = previewOf(run->command()),
              .timeout = 12h,
              .leftOnCancel = Message::tr("A replication that was already requested still runs")},
@@ -159,7 +159,7 @@ ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
         checkNode(draft.plan, job->target, snapshot);
         checkJobPools(draft, verb.vmid, files);
         requireOriginals(draft.plan, verb.vmid, snapshot);
-        warnOfErasedWrites(draft.plan, verb.vmid, snapshot);
+        adviseSavingWrites(draft.plan, verb.vmid, snapshot);
         checkJobState(draft, *job, source);
         draft.add(replicateStep(*job, source));
     }

@@ -7,8 +7,8 @@
 #include "core/action/steps/testedstep.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/lostnode.h"
-#include "core/model/health/newerwrites.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/zfscopies.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/jobsteps.h"
 #include "core/stack/pve/newerwriteschecks.h"
@@ -22,13 +22,21 @@ using namespace std::chrono_literals;
 
 namespace
 {
-QStringList jobsErasingWritesOn(const NodeName &node, const ClusterSnapshot &snapshot)
+// Restore redundancy saves the writes and resumes a job only if that has not run from its node.
+QList<GuestReplication> jobsErasingWritesOn(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    QStringList jobs;
-    for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
-        if (writes.oldNode == node && !writes.job.disabled)
-            jobs << writes.job.id;
-    }
+    const QList<VolumeCopies> copies = zfsCopiesOf(snapshot);
+    const Machine &peer = machineOf(snapshot, peerOf(snapshot, node));
+    QList<GuestReplication> jobs = replicationJobsOf(snapshot);
+    jobs.removeIf([&](const GuestReplication &job) {
+        const auto isAtRisk = [&](const VolumeCopies &volume) {
+            const NodeCopy &copy = volume.on(node);
+            return volume.guests.contains(job.guest) && copy.ownWrites != OwnWrites::None
+                && copy.reconnection != Reconnection::Keeps;
+        };
+        return job.disabled || lastKnownRunOf(job.guest, peer, node).last
+            || std::ranges::none_of(copies, isAtRisk);
+    });
     return jobs;
 }
 
@@ -79,7 +87,7 @@ Step resumeJobsOfStayingGuestsStep(const NodeName &node, const QList<GuestReplic
     return selfVerifyingStep(
         {.title = Message::tr("Resume the replication of the guests that have stayed on %1",
                               {node.text()}),
-         .copies = CopyEffects::none(),
+         .copies = CopyEffects::none(), // the nested step declares the jobs that it resumes
          .preview = u"pvesr enable JOB"_s,
          .timeout = 10min},
         resume);
@@ -100,21 +108,19 @@ void insertBeforeBoot(ActionPlan &plan, const Verb &verb, Step pause)
     plan.steps.insert(plan.steps.begin() + (isFence ? 1 : 0), std::move(pause));
 }
 
-// The volumes may not have been listed yet, and the scheduler runs within a minute.
+// Does not wait for a listing of the volumes, because the scheduler runs within a minute.
 Expected<void> pauseErasingJobs(Shell &shell)
 {
     const SnapshotPtr now = shell.freshSnapshot();
     QStringList erasing;
     NodeName by;
-    for (const GuestReplication &job : replicationJobsOf(*now)) {
-        const Machine &owner = machineOf(*now, replicationSourceOf(job.guest, *now));
-        const bool mayErase = freshFact(owner, owner.zfsVolumes)
-            ? mayHaveNewerWrites(job.guest, *now)
-            : freshFact(owner, owner.pveReplicationRuns)
-                && !lastKnownRunOf(job.guest, owner, peerOf(*now, owner.name)).last;
-        if (!job.disabled && mayErase) {
+    for (const NodeName &node : nodesOf(*now)) {
+        const NodeName owner = peerOf(*now, node);
+        if (!freshFact(*now, owner, &Machine::pveReplicationRuns))
+            continue;
+        for (const GuestReplication &job : jobsErasingWritesOn(node, *now)) {
             erasing << job.id;
-            by = owner.name;
+            by = owner;
         }
     }
     if (erasing.isEmpty())
@@ -136,10 +142,10 @@ void pauseJobsBeforeReturn(ActionPlan &plan, const Verb &verb, const ClusterSnap
         if (plan.steps.empty() || !bringsBack(plan, verb, node)
             || !isQuorateMemberNode(peer, snapshot))
             continue;
-        warnOfFailback(plan, node, snapshot);
+        declareFailback(plan, node, snapshot);
         const QList<GuestReplication> undecided = jobsAwaitingFailover(node, snapshot);
-        QStringList jobs = jobsErasingWritesOn(node, snapshot);
-        for (const GuestReplication &job : undecided)
+        QStringList jobs;
+        for (const GuestReplication &job : jobsErasingWritesOn(node, snapshot) + undecided)
             jobs << job.id;
         if (jobs.isEmpty())
             continue;

@@ -312,13 +312,15 @@ void WritesRescue::report()
 Step saveWritesStep(const NodeName &node, const NodeName &owner, const QList<GuestVolumes> &guests)
 {
     QStringList previews;
+    CopyScope scope;
     for (const GuestVolumes &guest : guests) {
+        scope.guests << guest.guest;
         for (const QString &volume : guest.datasets)
             previews << node.text() + u"# "_s + copyPreviewOf(volume);
     }
     const auto save = [=](Shell &shell) { return WritesRescue(shell, node, owner).run(guests); };
     return selfVerifyingStep({.title = Message::tr("Save the newer writes on %1", {node.text()}),
-                              .copies = CopyEffects::none(),
+                              .copies = CopyEffects::protects(node, scope),
                               .preview = previews.join(u'\n'),
                               .timeout = longestLocalCopy,
                               .leftOnCancel = Message::tr("Replication stays paused")},
@@ -329,11 +331,15 @@ Step discardWritesStep(const SavedWrites &saved)
 {
     const QStringList copies = saved.datasets();
     const QString preview = u"zfs destroy -r "_s + copies.join(u"; zfs destroy -r ");
+    QList<AcceptedLoss> named; // by the plan, whose only purpose is this loss
+    for (const QString &copy : copies)
+        named.append({copy, saved.node});
     return stepWithStateTests(
         {.title = Message::tr("Destroy the saved copy on %1", {saved.node.text()}),
-         .copies = CopyEffects::none(),
+         .copies = CopyEffects::erases(saved.node, {.volumes = copies}),
          .timeout = 5min,
-         .pointOfNoReturn = true},
+         .pointOfNoReturn = true,
+         .acceptedLosses = named},
         {{saved.node, savedWritesCommand(u"discard"_s, copies, preview)}},
         {{saved.node, savedWritesCommand(u"are_discarded"_s, copies, u"zfs list"_s),
           Message::tr("The saved copy still exists.")}});

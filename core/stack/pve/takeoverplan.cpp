@@ -153,7 +153,7 @@ void takeOverPlainGuest(TakeoverDraft &draft)
     addUnlock(draft);
     draft.add(
         taskStep({.title = Message::tr("Start %1 on %2", {draft.name(), draft.survivor.text()}),
-                  .copies = CopyEffects::none(),
+                  .copies = CopyEffects::starts({draft.guest.id}, draft.survivor),
                   .timeout = takeoverStartTimeout},
                  {draft.survivor, draft.guest.id, draft.guestCommand(u"start"_s), {}},
                  guestRunsOnCondition(draft.guest.id, {draft.survivor})));
@@ -204,13 +204,13 @@ void recoverHaGuest(TakeoverDraft &draft)
     if (draft.verb.kind == VerbKind::RecoverService)
         draft.add(haCommandStep(
             draft.survivor, Message::tr("Clear the HA error state of %1", {draft.name()}),
-            setState(u"disabled"_s),
+            CopyEffects::none(), setState(u"disabled"_s),
             {.cluster = serviceStateCondition(draft.guest.id, ServiceState::Disabled, {})},
             haRecoveryTimeout));
     draft.add(haCommandStep(
         draft.survivor, Message::tr("Start %1 through the HA manager", {draft.name()}),
-        setState(u"started"_s), {.services = {{.service = sid}}, .workers = {draft.survivor}},
-        haRecoveryTimeout));
+        CopyEffects::starts({draft.guest.id}, draft.survivor), setState(u"started"_s),
+        {.services = {{.service = sid}}, .workers = {draft.survivor}}, haRecoveryTimeout));
 }
 } // namespace
 

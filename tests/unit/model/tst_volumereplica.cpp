@@ -145,8 +145,8 @@ private slots:
     void plansAndReportsShowWritesOnTheReplica()
     {
         const ClusterSnapshot cluster = withListings({}, ownerListing, {.written = 409600});
-        QVERIFY(findingTextOf(guestPlanOf(VerbKind::Replicate, 101, cluster), "replica.diverged")
-                    .endsWith(u"This action erases them"));
+        QVERIFY(findingTextOf(guestPlanOf(VerbKind::Replicate, 101, cluster), "copy.loss")
+                    .contains(u"lose the writes that only pve1 received"));
         const QJsonValue volume = QJsonDocument::fromJson(Ctl::replicationDocument(
             cluster, healthOf(cluster).data, nullptr, PvePair::at()))[u"jobs"][0][u"volumes"][0];
         QCOMPARE(volume[u"state"], u"diverged"_s);

@@ -90,8 +90,8 @@ private slots:
         const ClusterSnapshot now = withListedReplica(pair);
         QVERIFY(logText(problemAfterFailover(newerWritesId, now).nextStep)
                     .contains(u"node CLUSTER restore pve1"));
-        QVERIFY(findingTextOf(guestPlanOf(VerbKind::Migrate, 101, now), "data.newerWrites")
-                    .contains(u"this action erases them"));
+        QVERIFY(findingTextOf(guestPlanOf(VerbKind::Migrate, 101, now), "copy.loss")
+                    .contains(u"101 would lose any writes that only pve1 received"));
     }
 
     void plansThatEraseTheWritesNeedATypedName()
@@ -103,9 +103,10 @@ private slots:
               guestPlanOf(VerbKind::ProtectGuest, 101, now),
               nodePlanOf(VerbKind::Maintenance, pve2, now),
               nodePlanOf(VerbKind::EmptyNode, pve2, now)}) {
-            QVERIFY2(findingTextOf(plan, "data.newerWrites").endsWith(pauseOfJob),
+            QVERIFY2(findingTextOf(plan, "data.newerWrites").endsWith(u"Restore redundancy first"),
                      qPrintable(logText(plan.title)));
-            QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
+            QVERIFY2(plan.confirmation.expected.endsWith(u"lose writes of 101 on pve1"),
+                     qPrintable(logText(plan.title)));
         }
         QCOMPARE(findingTextOf(guestPlanOf(VerbKind::Migrate, 100, now), "data.newerWrites"),
                  QString());
@@ -118,17 +119,17 @@ private slots:
         pair.pve.haRules = "node-affinity: home\n\tresources vm:101\n\tnodes pve1\n";
         const ActionPlan plan = nodePlanOf(VerbKind::ColdStart, pve1, withListedReplica(pair));
         QVERIFY(commandsOf(plan).value(0).contains(u"pvesr disable 101-0"));
+        QVERIFY(plan.confirmation.expected.endsWith(u"lose writes of 101 on pve1"));
         QVERIFY(findingTextOf(plan, "data.failback").contains(u"back to pve1 (home)"));
     }
 
-    void aRestorationThatFailbackWouldOutrunNeedsATypedName()
+    void aRestorationWarnsOfAFailbackThatItCannotHold()
     {
         ZfsPair pair = pairAfterFailover();
         pair.pve.haRules = "node-affinity: home\n\tresources vm:101\n\tnodes pve1\n";
         const ActionPlan plan = nodePlanOf(VerbKind::RestoreNode, pve1, withListedReplica(pair));
         QVERIFY2(!plan.blocked(), qPrintable(logText(plan.findings.value(0).text)));
         QVERIFY(findingTextOf(plan, "data.failback").contains(u"back to pve1 (home)"));
-        QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
     }
 
     void aRestorationKeepsFailbackFromErasingTheWrites()

@@ -5,6 +5,7 @@
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/pveguests.h"
+#include "tests/unit/zfslisting.h"
 #include "tests/unit/zfspair.h"
 
 using namespace Core;
@@ -80,13 +81,15 @@ private slots:
     void theUndoDeletesOnlyOurReplicaOfHealthyData()
     {
         ZfsPair pair;
-        const auto undo
-            = [&pair] { return guestPlanOf(VerbKind::UnprotectGuest, 101, pair.snapshot()); };
+        const auto listed = [&pair] { return withListings(pair, {.role = "owner"}, {}); };
+        const auto undo = [&] { return guestPlanOf(VerbKind::UnprotectGuest, 101, listed()); };
         QCOMPARE(commandsOf(undo()), QStringList{u"ha-manager remove vm:101"_s});
         pair.pve.storage += "replication.cfg:\tcomment binome-protect\n";
         QCOMPARE(commandsOf(undo()),
                  (QStringList{u"ha-manager remove vm:101"_s, u"pve2# pvesr delete 101-0"_s}));
         QCOMPARE(undo().confirmation.expected, u"101"_s);
+        QCOMPARE(guestPlanOf(VerbKind::UnprotectGuest, 101, pair.snapshot()).confirmation.expected,
+                 u"lose writes of 101 on pve1"_s); // nothing shows that the original exists
         const ActionPlan confirmed = undo();
         pair.pools[1] = ZfsPair::pool("DEGRADED");
         QCOMPARE(blockersOf(undo()), u"protect.original"_s);
