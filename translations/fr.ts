@@ -20702,6 +20702,7 @@
     </message>
     <message>
         <source>%1 may hold newer writes of %2 from before the failover, and this action erases them. %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 peut détenir des écritures plus récentes de %2, faites avant la bascule, et cette action les efface. %3</translation>
     </message>
     <message>
@@ -21511,10 +21512,12 @@
     </message>
     <message>
         <source>%1. This action erases them</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1. Cette action les efface</translation>
     </message>
     <message>
         <source>%1. Replication overwrites that volume, or fails until it is removed</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1. La réplication écrase ce volume, ou échoue tant qu’il n’est pas supprimé</translation>
     </message>
     <message>
@@ -23275,6 +23278,7 @@
     </message>
     <message>
         <source>Restore redundancy saves its newer writes. If you start the node by hand, pause replication first</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>«&#xa0;Rétablir la redondance&#xa0;» sauvegarde ses écritures récentes. Si vous démarrez le nœud à la main, suspendez d’abord la réplication</translation>
     </message>
     <message>
@@ -23299,6 +23303,7 @@
     </message>
     <message>
         <source>The replica of %1 on %2 may be its only copy</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le réplica de %1 sur %2 est peut-être sa seule copie</translation>
     </message>
     <message>
@@ -23355,7 +23360,7 @@
     </message>
     <message>
         <source>These guests start once %1 is back with their data: %2</source>
-        <translation>Ces invités démarreront au retour de %1, qui détient leurs données : %2</translation>
+        <translation>Ces invités démarreront au retour de %1, qui détient leurs données&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1. Connect %2 first</source>
@@ -23363,11 +23368,11 @@
     </message>
     <message>
         <source>%1. This loss was not confirmed, so the step was not run</source>
-        <translation>%1. Cette perte n’a pas été confirmée : l’étape n’a pas été exécutée</translation>
+        <translation>%1. Cette perte n’a pas été confirmée&#xa0;: l’étape n’a pas été exécutée</translation>
     </message>
     <message>
         <source>This action can lose writes, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
-        <translation>Cette action peut perdre des écritures : --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
+        <translation>Cette action peut perdre des écritures&#xa0;: --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
     </message>
     <message>
         <source>its latest writes were only on the lost disk of %1</source>
@@ -23391,7 +23396,7 @@
     </message>
     <message>
         <source>Bring %1 back, and keep its disks. Only if they are lost, start %2 from the older copy with “binomectl ha CLUSTER enable %2”, which loses %3</source>
-        <translation>Remettez %1 en service, et conservez ses disques. S’ils sont perdus, et seulement dans ce cas, démarrez %2 sur l’ancienne copie avec « binomectl ha CLUSTER enable %2 », ce qui perd %3</translation>
+        <translation>Remettez %1 en service, et conservez ses disques. S’ils sont perdus, et seulement dans ce cas, démarrez %2 sur l’ancienne copie avec «&#xa0;binomectl ha CLUSTER enable %2&#xa0;», ce qui perd %3</translation>
     </message>
     <message>
         <source>Bring %1 back, and keep its disks</source>
@@ -23399,7 +23404,7 @@
     </message>
     <message>
         <source>%1 is stopped: %2</source>
-        <translation>%1 est arrêté : %2</translation>
+        <translation>%1 est arrêté&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1. %2. First keep %3 stopped</source>
@@ -23415,7 +23420,7 @@
     </message>
     <message>
         <source>%1. To avoid that, bring %2 back. Otherwise: %3</source>
-        <translation>%1. Pour l’éviter, remettez %2 en service. Sinon : %3</translation>
+        <translation>%1. Pour l’éviter, remettez %2 en service. Sinon&#xa0;: %3</translation>
     </message>
     <message>
         <source>Do not repair the replication link yet</source>
@@ -23463,11 +23468,11 @@
     </message>
     <message>
         <source>%3 of %1 has changed on %2</source>
-        <translation>Modifications de %1 sur %2 : %3</translation>
+        <translation>Modifications de %1 sur %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>At least %3 of %1 had changed on %2</source>
-        <translation>Modifications de %1 sur %2 : au moins %3</translation>
+        <translation>Modifications de %1 sur %2&#xa0;: au moins %3</translation>
     </message>
     <message>
         <source>%2 will be copied from %1, which has data generation %3.</source>
@@ -23487,7 +23492,7 @@
     </message>
     <message>
         <source>The copy of %1 on %2 is back, so no write needs to be lost</source>
-        <translation>La copie de %1 sur %2 est de retour : il n’est plus nécessaire de perdre des écritures</translation>
+        <translation>La copie de %1 sur %2 est de retour&#xa0;: il n’est plus nécessaire de perdre des écritures</translation>
     </message>
     <message>
         <source>Mark %1 as UpToDate on %2</source>
@@ -23512,6 +23517,18 @@
     <message>
         <source>%1 is not running yet</source>
         <translation>%1 n’est pas encore démarré</translation>
+    </message>
+    <message>
+        <source>Restore redundancy saves its newer writes. Pause replication before you start or reconnect %1 by hand</source>
+        <translation>« Rétablir la redondance » sauvegarde ses écritures récentes. Suspendez la réplication avant de démarrer ou de reconnecter %1 à la main</translation>
+    </message>
+    <message>
+        <source>%1. Only then: %2</source>
+        <translation>%1. Ensuite seulement : %2</translation>
+    </message>
+    <message>
+        <source>To keep the newer writes on %1, use Restore redundancy first</source>
+        <translation>Pour conserver les écritures récentes de %1, utilisez d’abord « Rétablir la redondance »</translation>
     </message>
 </context>
 <context>
