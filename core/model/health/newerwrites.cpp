@@ -36,7 +36,7 @@ bool mayHaveLostItsBase(const GuestReplication &job, const Machine &owner, const
     const std::optional<ZfsVolumes> &listing = owner.zfsVolumes.value;
     const PveReplicationRun run = lastKnownRunOf(job.guest, owner, old.name);
     if (!listing || listing->roles.value(job.guest) != VolumeRole::Unsynced
-        || !freshFact(owner, owner.pveReplicationRuns) || run.last)
+        || !reportsJobRuns(owner) || run.last)
         return false;
     if (!old.zfsVolumes.value)
         return !isMachineReachable(old);

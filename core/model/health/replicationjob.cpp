@@ -273,6 +273,11 @@ bool runsOnReceivedReplica(const Machine &owner, const ZfsReplica &replica)
     return placement && placement->node == owner.name && !firstOf(*runs, madeIt);
 }
 
+bool reportsJobRuns(const Machine &source)
+{
+    return freshFact(source, source.pveReplicationRuns);
+}
+
 PveReplicationRun lastKnownRunOf(int guest, const Machine &source, const NodeName &target)
 {
     const PveReplicationRuns runs = source.pveReplicationRuns.value.value_or(PveReplicationRuns());

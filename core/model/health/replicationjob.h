@@ -56,6 +56,7 @@ const PveReplicationRun *lastRunOf(const GuestReplication &job, const ClusterSna
 std::optional<QDateTime> replicaTimeOn(const NodeName &node, int guest, const NodeName &source,
                                        const ClusterSnapshot &snapshot);
 
+bool reportsJobRuns(const Machine &source); // now, rather than before it became unreachable
 // As last reported by `source`, even if it is unreachable. Empty if it had no state for the job.
 PveReplicationRun lastKnownRunOf(int guest, const Machine &source, const NodeName &target);
 // Whether `owner` has the guest, and a replication snapshot that none of its own runs accounts for.

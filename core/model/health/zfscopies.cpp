@@ -59,8 +59,7 @@ bool ZfsPairing::couldMissFailover(const ReplicatedVolume &volume) const
 {
     const ZfsVolumes *listing = freshFact(m_source, m_source.zfsVolumes);
     return !listing || !listing->roles.contains(m_guest)
-        || !hasDatasetNow(m_source, volume.dataset).has_value()
-        || !freshFact(m_source, m_source.pveReplicationRuns);
+        || !hasDatasetNow(m_source, volume.dataset).has_value() || !reportsJobRuns(m_source);
 }
 
 OwnWrites ZfsPairing::writesOnTarget(const ReplicatedVolume &volume,
