@@ -124,6 +124,9 @@ void planDisable(ServiceDraft &draft)
     if (draft.state() == ServiceState::Failed)
         draft.blockState(
             QT_TRANSLATE_NOOP("Core", "%1 is %2. Reset the failed HA service instead"));
+    // rgmanager would stop the guest on one node while it arrives on the other.
+    if (draft.state() == ServiceState::Migrating)
+        draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is %2. Wait until the migration has ended"));
     draft.warn("service.outage",
                Message::tr("%1 is shut down and stays off until its service is enabled again, or "
                            "the cluster loses and regains quorum",
