@@ -95,7 +95,7 @@ struct Instruction {
 };
 
 constexpr std::array instructions{
-    Instruction{"(?:Repair|Restore|Check|then repair) the replication link", repairReplicationLink},
+    Instruction{"(?:Repair|Restore|Check|then repair) the replication link|Restore the link first", repairReplicationLink},
     Instruction{"(?:Repair|Restore|Check) the cluster link|Check the power and the network",
                 repairClusterLink},
     Instruction{"Check the quorum server|restore its vote", repairQuorumServer},

@@ -12,6 +12,7 @@ ArticleWrites::ArticleWrites(Lab::Simulation &simulation, const Histories::Virtu
     : m_world(simulation.world()), m_files(files)
 {
     simulation.replication().onWrite = [this](const Lab::VolumeWrite &write) { record(write); };
+    observe();
 }
 
 const Lab::Guest &ArticleWrites::ownerOf(const std::string &volume) const
@@ -47,7 +48,7 @@ std::optional<Mark> ArticleWrites::contentOn(int node, const Lab::Guest &guest) 
     const Lab::DrbdSide &side = sideOf(guest, node);
     const bool isAttached
         = side.connection != Lab::Connection::Unconfigured && side.disk > Lab::Disk::Negotiating;
-    if (side.backing != Lab::Backing::Good
+    if (side.backing != Lab::Backing::Good || side.connection == Lab::Connection::WFBitMapT
         || (isAttached ? side.disk : side.metaDisk) <= Lab::Disk::Inconsistent)
         return std::nullopt;
     return side.group.find(guest.disks.front().volume)->mark;
@@ -65,6 +66,12 @@ bool ArticleWrites::isKept(Mark write, const Lab::Guest &guest) const
 
 void ArticleWrites::observe()
 {
+    for (const Lab::Guest &guest : m_world.guests) {
+        for (const int node : {1, 2}) {
+            if (const std::optional<Mark> content = contentOn(node, guest))
+                m_lastContents[{guest.vmid, node}] = *content;
+        }
+    }
     for (const Histories::WriteBook::Branch &branch : m_book.branches()) {
         const Lab::Guest &guest = ownerOf(branch.volume);
         if (m_gone.contains(branch.tip) || isKept(branch.tip, guest))
@@ -81,11 +88,12 @@ void ArticleWrites::observe()
 bool ArticleWrites::isExclusiveOn(int node, const Lab::Guest &guest) const
 {
     const std::optional<Mark> own = contentOn(node, guest);
-    const std::optional<Mark> other = contentOn(Lab::World::peerOf(node), guest);
+    const int peer = Lab::World::peerOf(node);
+    const Mark other = contentOn(peer, guest).value_or(m_lastContents.at({guest.vmid, peer}));
     if (!own || (m_givenUp.contains(guest.vmid) && *own != m_lastWrites.at(guest.vmid)))
         return false;
     const auto includesOwn = [&](Mark content) { return m_book.includes(content, *own); };
-    return !(other && includesOwn(*other))
+    return !includesOwn(other)
         && std::ranges::none_of(m_files.savedContents(node), includesOwn);
 }
 

@@ -16,7 +16,7 @@ public:
     void observe(); // call after each change of the simulation
     QList<LostWrites> takeLosses() { return std::exchange(m_losses, {}); }
     void giveUp(int guest) { m_givenUp.insert(guest); }
-    bool isExclusiveOn(int node, const Lab::Guest &guest) const;
+    bool isExclusiveOn(int node, const Lab::Guest &guest) const; // its peer never had them
     bool hasCopyOf(const Lab::Guest &guest) const;
 
 private:
@@ -30,6 +30,7 @@ private:
     const Histories::VirtualFiles &m_files;
     Histories::WriteBook m_book;
     std::map<int, Histories::Mark> m_lastWrites; // by guest
+    std::map<std::pair<int, int>, Histories::Mark> m_lastContents; // by guest and node
     std::set<Histories::Mark> m_gone; // the last writes of the branches that no copy holds
     std::set<int> m_givenUp;
     QList<LostWrites> m_losses;

@@ -100,7 +100,7 @@ bool PairOperator::run(const ActionPlan &plan, Losses losses, const Fault &fault
     const bool isDone = result.outcome.kind == OutcomeKind::Done;
     m_judge.tell((isDone ? u"  done "_s : u"  not done: "_s) + result.text());
     if (!isDone)
-        m_failed << title;
+        m_failed.insert(title, result.text());
     else if (plan.verb)
         m_failed.clear();
     if (isDone && plan.verb && !hasTakenEffect(*plan.verb))
@@ -108,7 +108,7 @@ bool PairOperator::run(const ActionPlan &plan, Losses losses, const Fault &fault
     return true;
 }
 
-// A refusal can tell him what to do first. He repeats a failed plan only after a change.
+// A refusal or an error can tell him what to do first. He repeats a failed plan only after a change.
 bool PairOperator::tryPlan(const ActionPlan &plan, const Problem &problem, Losses losses)
 {
     for (const Finding &finding : plan.findings) {
@@ -117,7 +117,9 @@ bool PairOperator::tryPlan(const ActionPlan &plan, const Problem &problem, Losse
             && follow(text, {.node = problem.node, .resource = problem.resource}, losses))
             return true;
     }
-    return !m_failed.contains(logText(plan.title)) && run(plan, losses);
+    if (m_failed.contains(logText(plan.title)))
+        return follow(m_failed.value(logText(plan.title)), {.node = problem.node}, losses);
+    return run(plan, losses);
 }
 
 bool PairOperator::follow(const QString &sentence, const Problem &problem, Losses losses)

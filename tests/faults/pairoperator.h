@@ -32,7 +32,7 @@ private:
     PairJudge &m_judge;
     bool m_hasActed = true; // his console stays open while he only waits
     QStringList m_obstacles;
-    QStringList m_failed; // the titles of the plans that have failed since his last progress
+    QMap<QString, QString> m_failed; // the errors since his last progress, by plan
 };
 
 // The view of a console that knows only this snapshot.
