@@ -95,13 +95,14 @@ struct Instruction {
 };
 
 constexpr std::array instructions{
-    Instruction{"(?:Repair|Restore|Check|then repair) the replication link|Restore the link first", repairReplicationLink},
+    Instruction{"(?:Repair|Restore|Check) the replication link|Restore the link first", repairReplicationLink},
     Instruction{"(?:Repair|Restore|Check) the cluster link|Check the power and the network",
                 repairClusterLink},
     Instruction{"Check the quorum server|restore its vote", repairQuorumServer},
     Instruction{"Check the power and the network of (?:(node\\d)|the site)", repairPowerSupply},
     Instruction{"Find the cause, then power it on|Check its power supply", repairPowerSupply},
     Instruction{"(node\\d) is powered off\\. Power it on", pressPowerButton},
+    Instruction{"[Bb]ring (node\\d) back", repairPowerSupply},
     Instruction{"Free or add memory|Find the cause in its log", addMemory},
     Instruction{"Replace the disk|“Disk replacement”", replaceDisks},
     Instruction{"“Replace a node” in the manual", rebuildNode},

@@ -29,7 +29,10 @@ const QMap<Remedy, VerbKind> verbsOfRemedies{{Remedy::AckFence, VerbKind::AckFen
                                              {Remedy::RestoreVotes, VerbKind::RestoreVotes},
                                              {Remedy::JoinCluster, VerbKind::JoinCluster},
                                              {Remedy::StartCluster, VerbKind::ColdStart},
-                                             {Remedy::RestoreNode, VerbKind::RestoreNode}};
+                                             {Remedy::RestoreNode, VerbKind::RestoreNode},
+{Remedy::StartOlderCopy, VerbKind::EnableService},
+{Remedy::DisableGuest, VerbKind::DisableService},
+{Remedy::Disconnect, VerbKind::Disconnect}};
 
 // The guests whose loss the plan names, and has the user confirm by typing.
 QList<int> guestsLostBy(const ActionPlan &plan)
@@ -150,12 +153,14 @@ QList<ActionPlan> PairOperator::plansOfRemedy(const Problem &problem)
         return {};
     if (!verbsOfRemedies.contains(problem.remedy))
         qFatal("The operator does not know the remedy %s", qPrintable(word(problem.remedy)));
-    Verb verb{.kind = verbsOfRemedies.value(problem.remedy),
-              .vmid = problem.guest,
-              .resource = problem.resource};
-    if (problem.guest == 0)
-        verb.node = problem.node.isEmpty() ? nodeName(1) : problem.node;
-    return {cluster.plan(verb)};
+    const VerbKind kind = verbsOfRemedies.value(problem.remedy);
+    const VerbPlace place = entryOf(kind).place;
+    if (place >= VerbPlace::AnyGuest && place <= VerbPlace::HaGuest)
+        return {cluster.plan({.kind = kind, .vmid = problem.guest})};
+    return {cluster.plan({.kind = kind,
+                          .node = problem.node.isEmpty() ? nodeName(1) : problem.node,
+                          .resource
+                          = place == VerbPlace::DrbdSide ? problem.resource : ResourceName()})};
 }
 
 bool PairOperator::takeNextStep(Losses losses)
