@@ -34,18 +34,30 @@ std::string guestFiles(const Lab::Files &files)
     return output;
 }
 
-// Keeps only the few lines about verification, because each poll parses the whole output again.
+// Keeps only the lines about verification and about the connection, to keep the parsing short.
 std::string kernelLog(const Lab::World &world, int node)
 {
     std::string log
         = "now " + std::to_string(world.wallOn(node, world.node(node).upSince)) + " +0000 0.00\n";
     for (const std::string &line : world.node(node).kernelRing) {
-        if (line.find("erify") != std::string::npos)
+        if (line.find("erify") != std::string::npos || line.find(" conn( ") != std::string::npos)
             log += line + '\n';
     }
     return log;
 }
 
+// While a node is missing, the probe appends the last departure in fenced's own log.
+Lab::Answer withLastDeparture(Lab::Answer domain, const Lab::World &world, int node)
+{
+    const Lab::FenceDomain &fenced = world.node(node).fence;
+    std::string departure;
+    for (const auto &[time, line] : fenced.dump) {
+        if (fenced.members.size() == 1 && line.starts_with("add_change"))
+            departure = '\n' + std::to_string(world.wallOn(node, time)) + ' ' + line + '\n';
+    }
+    domain.out += departure;
+    return domain;
+}
 } // namespace
 
 ProbeOutputs ArticleCluster::probeOutputs(int node)
@@ -65,7 +77,7 @@ ProbeOutputs ArticleCluster::probeOutputs(int node)
         {"cman-status", run({"cman_tool", "status"})},
         {"cman-nodes", run({"cman_tool", "nodes"})},
         {"clustat", run({"clustat", "-f", "-x"})},
-        {"fence-domain", run({"fence_tool", "ls"})},
+        {"fence-domain", withLastDeparture(run({"fence_tool", "ls"}), world, node)},
         {"iscsi-sessions", run({"iscsiadm", "-m", "session"})},
         {"net",
          {0,

@@ -89,16 +89,6 @@ void CopyProbes::addTo(ProbeOutputs &outputs, Lab::Simulation &simulation, int n
     outputs["boot-guests"].out = guestsStartedAtBoot(world);
     outputs["file-systems"]
         = Lab::runCommand(simulation, self.name, {"df", "-P", "-T", "-k", "-l"});
-    if (self.fence.members.size() == 1) {
-        const std::string dump = Lab::runCommand(simulation, self.name, {"fence_tool", "dump"}).out;
-        std::istringstream entries(dump);
-        std::string departure;
-        for (std::string line; std::getline(entries, line);) {
-            if (line.find(" remove nodeid ") != std::string::npos)
-                departure = line + '\n';
-        }
-        outputs["fence-domain"].out += '\n' + departure;
-    }
     addVolumes(outputs, world, node);
 }
 } // namespace Faults

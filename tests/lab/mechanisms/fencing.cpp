@@ -17,6 +17,14 @@ constexpr Time domainJoin{2000};
 constexpr Time overrideTime{3000}; // how long the pipe stays open between two attempts
 constexpr Time domainChange{1000}; // time for the group to agree before fencing starts
 constexpr std::size_t dumped = 1000;
+constexpr int leaveReason = 2; // corosync's CPG_REASON_LEAVE
+constexpr int nodeDownReason = 3;
+
+std::string removalLine(int node, int reason)
+{
+    return "add_change cg 2 remove nodeid " + std::to_string(node) + " reason "
+        + std::to_string(reason);
+}
 
 } // namespace
 
@@ -45,6 +53,7 @@ void Fencing::handleNodeLoss(int observer, int victim)
     if (!node.fence.joined || !node.fence.members.erase(victim))
         return;
     node.fence.victims.insert(victim);
+    logMessage(node, removalLine(victim, nodeDownReason), false);
     logMessage(node, "add_victims node " + std::to_string(victim), false);
 }
 
@@ -60,7 +69,8 @@ void Fencing::leave(int id)
     one.wantsDomain = one.busy = false;
     ++one.serial;
     m_world.node(id).fence = {};
-    m_world.node(World::peerOf(id)).fence.members.erase(id);
+    if (Node &peer = m_world.node(World::peerOf(id)); peer.fence.members.erase(id) != 0)
+        logMessage(peer, removalLine(id, leaveReason), false);
 }
 
 void Fencing::forget(int id)
