@@ -86,8 +86,8 @@ void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const Clu
 bool actsOnNode(Core::Remedy remedy)
 {
     using enum Core::Remedy;
-    constexpr std::array remedies{RestoreNode,    PowerOn,     PauseReplication,
-                                  EndMaintenance, JoinCluster, Disconnect};
+    constexpr std::array remedies{RestoreNode, PowerOn,    PauseReplication, EndMaintenance,
+                                  JoinCluster, Disconnect, Demote,           Promote};
     return std::ranges::count(remedies, remedy) > 0;
 }
 } // namespace
@@ -164,6 +164,10 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::DisableService;
     case Core::Remedy::Disconnect:
         return Core::VerbKind::Disconnect;
+    case Core::Remedy::Demote:
+        return Core::VerbKind::Secondary;
+    case Core::Remedy::Promote:
+        return Core::VerbKind::Primary;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
     case Core::Remedy::ResumeJob:

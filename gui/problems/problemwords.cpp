@@ -153,6 +153,10 @@ QString remedyText(const Core::Problem &problem)
         return ProblemWords::tr("Keep it stopped…");
     case Core::Remedy::Disconnect:
         return ProblemWords::tr("Disconnect %1…").arg(problem.resource.text());
+    case Core::Remedy::Demote:
+        return ProblemWords::tr("Make %1 Secondary…").arg(problem.resource.text());
+    case Core::Remedy::Promote:
+        return ProblemWords::tr("Make %1 Primary…").arg(problem.resource.text());
     case Core::Remedy::Unfreeze:
         return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:

@@ -3,6 +3,10 @@
 #include "core/action/drbd/drbdplanrole.h"
 
 #include "core/action/steps/guestplan.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
+#include "core/model/facts/newsystem.h"
+#include "core/model/facts/powerproof.h"
 #include "core/model/health/replication.h"
 #include "core/model/prediction/clusterkind.h"
 
@@ -69,11 +73,20 @@ void checkDualPrimary(DrbdDraft &draft)
     }
 }
 
+// It is off, was fenced or was reinstalled. The guard asks about the writes that it may hold.
+bool isPeerOutOfService(const DrbdDraft &draft)
+{
+    const Machine &peer = machineOf(draft.snapshot, draft.peer());
+    const bool wasFenced = !isMachineReachable(peer) && isDroppedByPeer(peer, draft.snapshot)
+        && kindOf(draft.snapshot).hasFenceDomain() && !isFencingPending(draft.snapshot);
+    return wasFenced || isConfirmedOff(peer, draft.snapshot) || hasUntrustedHostKey(peer);
+}
+
 // Without a connection a second writer would go unnoticed.
 void checkUnconnectedPromotion(DrbdDraft &draft)
 {
     const Role peer = draft.pair.peerRole();
-    if (peer == Role::Unknown)
+    if (peer == Role::Unknown && !isPeerOutOfService(draft))
         return draft.block(
             "drbd.peer",
             Message::tr(

@@ -5,6 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/drbdcopies.h"
+#include "core/model/health/roleadvice.h"
 #include "core/model/health/writeloss.h"
 
 namespace Core
@@ -150,6 +151,8 @@ void guardProblem(Problem &problem, const QList<WriteLoss> &ofLinkRepair,
         offerProtection(problem, losses.first(), copies, guests,
                         Message::tr("Do not start %1 yet", {problem.node.text()}));
     } else if (!losses.isEmpty()) {
+        if (offerDemotion(problem, losses.first(), snapshot))
+            return;
         problem.nextStep = Message::tr("%1. To avoid that, bring %2 back. Otherwise: %3",
                                        {MessageList{lossText(losses.first())},
                                         losses.first().node.text(), MessageList{problem.nextStep}});
@@ -175,5 +178,6 @@ void guardAdvice(Problems &problems, const QList<GuestView> &guests,
     const QList<WriteLoss> ofLinkRepair = lossesOf(CopyEffects::reconnects(), copies, snapshot);
     for (Problem &problem : problems)
         guardProblem(problem, ofLinkRepair, copies, guests, snapshot);
+    adviseOnReinstalledNode(problems, copies, snapshot);
 }
 } // namespace Core

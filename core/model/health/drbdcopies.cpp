@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
 #include "core/model/facts/newsystem.h"
 #include "core/model/facts/nodehold.h"
 #include "core/model/facts/resourceuse.h"
@@ -11,6 +12,7 @@
 #include "core/model/health/drbdfencing.h"
 #include "core/model/health/newercopy.h"
 #include "core/model/health/policyoutcome.h"
+#include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>
 
@@ -149,6 +151,9 @@ NodeCopy nodeCopyOf(const DrbdCopy &copy, const DrbdCopy &other, const Replicati
                     .isMissing = copy.isMissing,
                     .isReadable = copy.isFresh && !copy.isMissing,
                     .servedBy = servingNode(copy, other)};
+    // On Proxmox VE 3 only DRBD's init script promotes a node, and it ends before cman starts.
+    result.awaitsPromotion = copy.isFresh && !copy.isPrimary() && kindOf(snapshot).hasFenceDomain()
+        && reportsQuorum(machineOf(snapshot, copy.node));
     if (result.ownWrites == OwnWrites::None)
         return result;
     if (copy.last && !copy.isMissing && !isConnected(connectionOf(*copy.last))

@@ -20,6 +20,7 @@
 #include "core/model/health/problemverdict.h"
 #include "core/model/health/replicaadvice.h"
 #include "core/model/health/resourcedependencies.h"
+#include "core/model/health/roleadvice.h"
 #include "core/model/health/savedwrites.h"
 #include "core/model/health/storageproblems.h"
 #include "core/model/health/unconfirmedproblems.h"
@@ -126,6 +127,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     countGuestsOfLostNodes(problems, m_guests, snapshot);
     addResourceDependencies(problems, m_guests, snapshot);
     addDefaultFixes(problems);
+    offerPromotions(problems, m_replication, snapshot);
     guardAdviceOnReplicas(problems, snapshot);
     if (std::ranges::count(m_replication, VerdictState::Ok, &ReplicationView::state)
         < m_replication.size())

@@ -23,6 +23,15 @@ Message hintForLostNode(const Machine &node, const ClusterSnapshot &snapshot)
         : Message::tr("Check the power and the network of %1", name);
 }
 
+// Without a cluster on the peer, nothing shows that the node is running.
+Message hintForUnreachableNode(const Machine &node, const Machine &peer,
+                               const ClusterSnapshot &snapshot)
+{
+    return isOutsideCluster(peer)
+        ? hintForLostNode(node, snapshot)
+        : Message::tr("Check the network and the SSH service of %1", {node.name.text()});
+}
+
 Remedy remedyForLostNode(const Machine &node, const Machine &peer, const ClusterSnapshot &snapshot)
 {
     if (kindOf(snapshot).canRestoreNodes() && reportsQuorum(peer) && nodesOf(snapshot).size() == 2)

@@ -9,5 +9,7 @@
 namespace Core
 {
 Message hintForLostNode(const Machine &node, const ClusterSnapshot &snapshot);
+Message hintForUnreachableNode(const Machine &node, const Machine &peer,
+                               const ClusterSnapshot &snapshot);
 Remedy remedyForLostNode(const Machine &node, const Machine &peer, const ClusterSnapshot &snapshot);
 } // namespace Core

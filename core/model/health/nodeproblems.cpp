@@ -355,7 +355,7 @@ Problem NodeAssessment::unreachableProblem() const
     problem.consequence = m_node.contact.error
         ? m_node.contact.error->what
         : Message::tr("its guests and its copy of the data cannot be checked");
-    problem.nextStep = Message::tr("Check the network and the SSH service of %1", m_names.last(1));
+    problem.nextStep = hintForUnreachableNode(m_node, m_peer, m_snapshot);
     return problem;
 }
 

@@ -119,7 +119,9 @@ enum class Remedy : quint8 {
     ReplaceDisk,
     StartOlderCopy,
     DisableGuest,
-    Disconnect // the resource, on the node
+    Disconnect, // the resource, on the node; so do the next two
+    Demote,
+    Promote
 };
 
 template <>
@@ -150,7 +152,9 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "replace-disk",
                                                      "start-older-copy",
                                                      "disable-guest",
-                                                     "disconnect"};
+                                                     "disconnect",
+                                                     "demote",
+                                                     "promote"};
 
 // A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
 // guest's unchecked setting and for the count of design risks, through the snapshot.

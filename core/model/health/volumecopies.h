@@ -38,6 +38,7 @@ struct NodeCopy {
     // constraint prevents the start.
     NodeName servedBy = {};
     Reconnection reconnection = Reconnection::Keeps;
+    bool awaitsPromotion = false; // no guest starts here until a person makes the node Primary
     friend bool operator==(const NodeCopy &, const NodeCopy &) = default;
 };
 

@@ -142,6 +142,8 @@ void LossFinder::checkStarts(const VolumeCopies &volume, const NodeName &on)
         return;
     if (m_effect.kind == CopyEffectKind::Starts && m_effect.scope.guests.isEmpty())
         return checkStart(volume, on);
+    if (volume.on(on).awaitsPromotion && m_effect.kind != CopyEffectKind::Starts)
+        return;
     for (const GuestView &guest : guestsOf(m_snapshot)) {
         const bool usesThatCopy = !guest.hosts.isEmpty()
             && volume.on(guest.hosts.first()).servedBy == volume.on(on).servedBy;
