@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/articlepairs.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace Faults
@@ -131,6 +133,24 @@ std::string ArticlePairs::stateDigest()
     return digest;
 }
 
+QList<int> ArticlePairs::guestsNamedIn(const QString &text) const
+{
+    QList<int> guests;
+    for (const Lab::Guest &guest : world().guests) {
+        const QRegularExpression name(
+            u"\\b(%1|%2)\\b(?![.,]\\d|\\s\\w*B)"_s.arg(guest.vmid)
+                .arg(QString::fromStdString(guest.disks.front().resource)));
+        if (text.contains(name))
+            guests << guest.vmid;
+    }
+    return guests;
+}
+
+bool ArticlePairs::isInFenceLoop() const
+{
+    return world().cut.contains("lan") && !m_hasNodeStayedOff;
+}
+
 bool ArticlePairs::hasExclusiveWrites(int node, const QString &subject) const
 {
     const auto isNamed = [&subject](const Lab::Guest &guest) {
@@ -172,5 +192,8 @@ void ArticlePairs::observe()
 {
     ArticleCluster::observe();
     m_guestWrites.observe();
+    if (world().node(1).stage != Lab::Stage::Off && world().node(2).stage != Lab::Stage::Off)
+        m_bothPoweredAt = now();
+    m_hasNodeStayedOff = m_hasNodeStayedOff || now() - m_bothPoweredAt > 30s;
 }
 } // namespace Faults

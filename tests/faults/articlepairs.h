@@ -20,6 +20,8 @@ public:
     QString whyImpossible(const PairFault &fault) const override;
     QList<ManualStep> stepsAskedBy(const QString &sentence, const Core::Problem &problem) override;
     QString nextStepOfManual() const override;
+    QList<int> guestsNamedIn(const QString &text) const override;
+    bool isInFenceLoop() const override;
     QList<LostWrites> takeLostWrites() override { return m_guestWrites.takeLosses(); }
     void giveUpWrites(int guest) override { m_guestWrites.giveUp(guest); }
     bool hasExclusiveWrites(int node, const QString &subject) const override;
@@ -35,5 +37,7 @@ private:
     Histories::VirtualFiles m_files{simulation()};
     ArticleWrites m_guestWrites{simulation(), m_files};
     CopyProbes m_copyProbes;
+    Lab::Time m_bothPoweredAt{0};
+    bool m_hasNodeStayedOff = false; // for longer than a fence takes
 };
 } // namespace Faults

@@ -95,7 +95,8 @@ struct Instruction {
 };
 
 constexpr std::array instructions{
-    Instruction{"(?:Repair|Restore|Check) the replication link|Restore the link first", repairReplicationLink},
+    Instruction{"(?:Repair|Restore|Check) the replication link|Restore the link first",
+                repairReplicationLink},
     Instruction{"(?:Repair|Restore|Check) the cluster link|Check the power and the network",
                 repairClusterLink},
     Instruction{"Check the quorum server|restore its vote", repairQuorumServer},

@@ -93,8 +93,7 @@ bool ArticleWrites::isExclusiveOn(int node, const Lab::Guest &guest) const
     if (!own || (m_givenUp.contains(guest.vmid) && *own != m_lastWrites.at(guest.vmid)))
         return false;
     const auto includesOwn = [&](Mark content) { return m_book.includes(content, *own); };
-    return !includesOwn(other)
-        && std::ranges::none_of(m_files.savedContents(node), includesOwn);
+    return !includesOwn(other) && std::ranges::none_of(m_files.savedContents(node), includesOwn);
 }
 
 bool ArticleWrites::hasCopyOf(const Lab::Guest &guest) const

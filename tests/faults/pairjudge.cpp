@@ -73,7 +73,9 @@ void PairJudge::checkWrites()
                                   : u"the last copy of writes of guest %1 is overwritten"_s)
                                  .arg(loss.guest);
         m_lost.insert(loss.guest);
-        if (m_isOperatorResponsible && !m_confirmed.contains(loss.guest))
+        const bool followsFence
+            = loss.kind == LostWrites::Kind::RolledBack && m_site.isInFenceLoop();
+        if (m_isOperatorResponsible && !followsFence && !m_confirmed.contains(loss.guest))
             complain(u"loss"_s, text + u", and the operator has not confirmed that"_s);
         else
             tell(u"  "_s + text);

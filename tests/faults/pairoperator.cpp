@@ -2,11 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/pairoperator.h"
 
-#include "core/model/facts/firstof.h"
 #include "core/model/health/healthassessment.h"
 #include "core/stack/jobplans.h"
-
-#include <QRegularExpression>
 
 namespace Faults
 {
@@ -30,20 +27,19 @@ const QMap<Remedy, VerbKind> verbsOfRemedies{{Remedy::AckFence, VerbKind::AckFen
                                              {Remedy::JoinCluster, VerbKind::JoinCluster},
                                              {Remedy::StartCluster, VerbKind::ColdStart},
                                              {Remedy::RestoreNode, VerbKind::RestoreNode},
-{Remedy::StartOlderCopy, VerbKind::EnableService},
-{Remedy::DisableGuest, VerbKind::DisableService},
-{Remedy::Disconnect, VerbKind::Disconnect}};
+                                             {Remedy::StartOlderCopy, VerbKind::EnableService},
+                                             {Remedy::DisableGuest, VerbKind::DisableService},
+                                             {Remedy::Disconnect, VerbKind::Disconnect},
+                                             {Remedy::Demote, VerbKind::Secondary},
+                                             {Remedy::Promote, VerbKind::Primary}};
 
 // The guests whose loss the plan names, and has the user confirm by typing.
-QList<int> guestsLostBy(const ActionPlan &plan)
+QList<int> guestsLostBy(const ActionPlan &plan, const PairSite &site)
 {
-    static const QRegularExpression guest(u"(?<![\\d.:-])\\b1\\d\\d\\b(?![.,]\\d|\\s\\w*B)"_s);
     QList<int> guests;
     for (const Finding &finding : plan.findings) {
-        if (finding.id != u"copy.loss" && finding.id != u"drop.loss")
-            continue;
-        for (const QRegularExpressionMatch &match : guest.globalMatch(logText(finding.text)))
-            guests << match.captured().toInt();
+        if (finding.id == u"copy.loss" || finding.id == u"drop.loss")
+            guests << site.guestsNamedIn(logText(finding.text));
     }
     return plan.confirmation.kind == ConfirmationKind::TypeName ? guests : QList<int>();
 }
@@ -85,7 +81,7 @@ bool PairOperator::run(const ActionPlan &plan, Losses losses, const Fault &fault
 {
     FaultyCluster &cluster = m_site.cluster();
     const QString title = logText(plan.title);
-    const QList<int> lost = guestsLostBy(plan);
+    const QList<int> lost = guestsLostBy(plan, m_site);
     for (const Finding &finding : plan.findings) {
         if (finding.severity == Severity::Blocker)
             m_obstacles << title + u": "_s + logText(finding.text);
@@ -111,7 +107,8 @@ bool PairOperator::run(const ActionPlan &plan, Losses losses, const Fault &fault
     return true;
 }
 
-// A refusal or an error can tell him what to do first. He repeats a failed plan only after a change.
+// A refusal or an error can tell him what to do first. He repeats a failed plan only after a
+// change.
 bool PairOperator::tryPlan(const ActionPlan &plan, const Problem &problem, Losses losses)
 {
     for (const Finding &finding : plan.findings) {
@@ -157,10 +154,10 @@ QList<ActionPlan> PairOperator::plansOfRemedy(const Problem &problem)
     const VerbPlace place = entryOf(kind).place;
     if (place >= VerbPlace::AnyGuest && place <= VerbPlace::HaGuest)
         return {cluster.plan({.kind = kind, .vmid = problem.guest})};
-    return {cluster.plan({.kind = kind,
-                          .node = problem.node.isEmpty() ? nodeName(1) : problem.node,
-                          .resource
-                          = place == VerbPlace::DrbdSide ? problem.resource : ResourceName()})};
+    return {cluster.plan(
+        {.kind = kind,
+         .node = problem.node.isEmpty() ? nodeName(1) : problem.node,
+         .resource = place == VerbPlace::DrbdSide ? problem.resource : ResourceName()})};
 }
 
 bool PairOperator::takeNextStep(Losses losses)

@@ -51,6 +51,9 @@ public:
         = 0;
     virtual QString nextStepOfManual() const = 0; // the events that continue a begun procedure
 
+    virtual QList<int> guestsNamedIn(const QString &text) const = 0; // or whose volume is named
+    // Whether the nodes still fence each other in turn, without anyone having started one.
+    virtual bool isInFenceLoop() const = 0;
     virtual QList<LostWrites> takeLostWrites() = 0;
     virtual void giveUpWrites(int guest) = 0; // its other copies no longer count as newer
     // `subject` is that of a problem. If it names no data, all data counts.

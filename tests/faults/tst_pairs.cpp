@@ -15,6 +15,13 @@ namespace
 const QStringList endings{u"operator"_s, u"unattended"_s};
 const QStringList interruptions{u"survivor"_s, u"move"_s, u"console"_s};
 
+// The cases that run by default. Each of the first lines has found a fault.
+const QStringList regressions{
+    u"(bmc1-wipe2|drbd-bmc1|drbd-power2|lan-bmc2|migrate1-stop1|disk1-power2)-operator"_s,
+    u"(drbd-bmc2|drbd-lan|drbd-wipe1|lan-disk2|power1-power2)-unattended"_s,
+    u"(drbd-disk1|power2-drbd|quorum-wipe1|memory2-power1)-operator"_s,
+    u"restore-(1-0-survivor|1-3-move|2-2-console)"_s};
+
 QStringList faultNames()
 {
     QStringList names;
@@ -100,7 +107,7 @@ class TstPairs : public QObject
 private slots:
     void noWriteIsLostInSilence_data()
     {
-        addChosenCases(allPairs() + allRestorations(), u"^power1-quorum-"_s);
+        addChosenCases(allPairs() + allRestorations(), u"^(%1)$"_s.arg(regressions.join(u'|')));
     }
 
     void noWriteIsLostInSilence()
@@ -135,7 +142,7 @@ private slots:
     void cleanupTestCase()
     {
         QStringList lines{u"%1 of %2 cases pass"_s.arg(m_passed).arg(m_scores.size())};
-        if (qEnvironmentVariable("BINOME_PAIRS") == u"all")
+        if (qEnvironmentVariableIsSet("BINOME_PAIRS"))
             lines << table();
         for (auto [reason, pairs] : m_impossible.asKeyValueRange()) {
             pairs.removeDuplicates();
@@ -151,12 +158,14 @@ private:
         const QStringList names = faultNames();
         QStringList lines{
             u"The first fault is on the left. Each cell is operator/unattended."_s,
-            u". no loss, ! a confirmed or announced loss, - cannot occur. Failures:"_s,
+            u". no loss, ! a confirmed or announced loss, - not run. Failures:"_s,
             u"L unconfirmed loss, A no alert, S false statement, D false Done, T twice, G not green"_s,
             u"%1"_s.arg(QString(), width)};
         for (const QString &second : names)
             lines.last() += u"%1"_s.arg(second, width);
         for (const QString &first : names) {
+            if (m_scores.keys().filter(QRegularExpression(u'^' + first)).isEmpty())
+                continue;
             lines << u"%1"_s.arg(first, width);
             for (const QString &second : names) {
                 QStringList scores;
