@@ -23520,15 +23520,35 @@
     </message>
     <message>
         <source>Restore redundancy saves its newer writes. Pause replication before you start or reconnect %1 by hand</source>
-        <translation>« Rétablir la redondance » sauvegarde ses écritures récentes. Suspendez la réplication avant de démarrer ou de reconnecter %1 à la main</translation>
+        <translation>«&#xa0;Rétablir la redondance&#xa0;» sauvegarde ses écritures récentes. Suspendez la réplication avant de démarrer ou de reconnecter %1 à la main</translation>
     </message>
     <message>
         <source>%1. Only then: %2</source>
-        <translation>%1. Ensuite seulement : %2</translation>
+        <translation>%1. Ensuite seulement&#xa0;: %2</translation>
     </message>
     <message>
         <source>To keep the newer writes on %1, use Restore redundancy first</source>
-        <translation>Pour conserver les écritures récentes de %1, utilisez d’abord « Rétablir la redondance »</translation>
+        <translation>Pour conserver les écritures récentes de %1, utilisez d’abord «&#xa0;Rétablir la redondance&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Leave it as it is until %1 is back</source>
+        <translation>N’y touchez pas avant le retour de %1</translation>
+    </message>
+    <message>
+        <source>%1. First make %2 Secondary on %3, so that they wait for %4</source>
+        <translation>%1. Passez d’abord %2 en Secondary sur %3, pour que ces invités attendent %4</translation>
+    </message>
+    <message>
+        <source>If %1 was reinstalled, follow “Replace a node” in the manual</source>
+        <translation>Si %1 a été réinstallé, suivez « Remplacer un nœud » dans le manuel</translation>
+    </message>
+    <message>
+        <source>If the disks of %1 are lost, make %2 Primary on %3, which loses %4</source>
+        <translation>Si les disques de %1 sont perdus, passez %2 en Primary sur %3, ce qui fait perdre %4</translation>
+    </message>
+    <message>
+        <source>%1 is %2. Wait until the migration has ended</source>
+        <translation>%1 est %2. Attendez la fin de la migration</translation>
     </message>
 </context>
 <context>
@@ -30164,6 +30184,14 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Disconnect %1…</source>
         <translation>Déconnecter %1…</translation>
+    </message>
+    <message>
+        <source>Make %1 Secondary…</source>
+        <translation>Passer %1 en Secondary…</translation>
+    </message>
+    <message>
+        <source>Make %1 Primary…</source>
+        <translation>Passer %1 en Primary…</translation>
     </message>
 </context>
 <context>

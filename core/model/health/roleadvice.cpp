@@ -52,6 +52,16 @@ void offerPromotion(Problems &problems, const DrbdResource &side, const NodeName
         problem.nextStep = Message::tr("Make %1 Primary on %2", {side.name.text(), node.text()});
     }
 }
+
+// Advising to connect it would undo the advice to disconnect it.
+void keepDisconnected(Problems &problems, const NodeName &reinstalled)
+{
+    for (Problem &problem : problems) {
+        if (problem.kind == ProblemKind::ReplicationInterrupted && problem.remedy == Remedy::None)
+            problem.nextStep
+                = Message::tr("Leave it as it is until %1 is back", {reinstalled.text()});
+    }
+}
 } // namespace
 
 bool offerDemotion(Problem &problem, const WriteLoss &loss, const ClusterSnapshot &snapshot)
@@ -81,6 +91,7 @@ void adviseOnReinstalledNode(Problems &problems, const QList<VolumeCopies> &copi
         if (!kindOf(snapshot).hasFenceDomain() || !hasUntrustedHostKey(machineOf(snapshot, node))
             || !isOutsideCluster(machineOf(snapshot, peer)))
             continue;
+        keepDisconnected(problems, node);
         problem.nextStep = Message::tr(
             "If %1 was reinstalled, follow “Replace a node” in the manual", {node.text()});
         for (const VolumeCopies &volume : copies) {
