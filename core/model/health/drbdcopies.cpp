@@ -151,7 +151,7 @@ NodeCopy nodeCopyOf(const DrbdCopy &copy, const DrbdCopy &other, const Replicati
                     .isMissing = copy.isMissing,
                     .isReadable = copy.isFresh && !copy.isMissing,
                     .servedBy = servingNode(copy, other)};
-    // On Proxmox VE 3 only DRBD's init script promotes a node, and it ends before cman starts.
+    // On Proxmox VE 3 only the init script promotes a node, and it ends before the node joins.
     result.awaitsPromotion = copy.isFresh && !copy.isPrimary() && kindOf(snapshot).hasFenceDomain()
         && reportsQuorum(machineOf(snapshot, copy.node));
     if (result.ownWrites == OwnWrites::None)

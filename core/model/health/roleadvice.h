@@ -9,7 +9,7 @@
 // Advice about DRBD's roles on Proxmox VE 3, where no cluster manager sets them. Pure.
 namespace Core
 {
-// Only the Secondary role keeps rgmanager from starting guests once a pending fence succeeds.
+// Only the Secondary role keeps HA from starting guests once a pending fence succeeds.
 // Returns false, and changes nothing, if the node cannot be demoted.
 bool offerDemotion(Problem &problem, const WriteLoss &loss, const ClusterSnapshot &snapshot);
 
