@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Scenes with two faults, for scenes.sh. Each starts with vm1 on $other and vm2 on $home, and follows Binôme's advice.
-# shellcheck disable=SC2154,SC2317 # from scenes.sh, which calls the scenes by name
+# shellcheck disable=SC2034,SC2154,SC2317 # shares its variables with scenes.sh, which calls the scenes by name
 
 all_pairs=(cable_then_power cable_then_wipe cable_then_disk cable_then_stop power_then_power power_then_wipe
     disk_then_cable disk_then_power)
