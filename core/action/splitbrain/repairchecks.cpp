@@ -58,7 +58,7 @@ void checkService(ActionPlan &plan, const Repair &repair, const SplitGuest &gues
 void checkGuest(ActionPlan &plan, const Repair &repair, const SplitGuest &guest,
                 const ClusterSnapshot &snapshot)
 {
-    const QList<Argument> args{QString::number(guest.id), repair.victimNode().text(),
+    const QList<Argument> args{shortGuestName(guest.id, guest.name), repair.victimNode().text(),
                                repair.keptNode().text()};
     if (guest.twice)
         warn(

@@ -119,7 +119,7 @@ void checkRecommendation(ActionPlan &plan, const Restore &restore, const CopyReq
     addOwnerFinding(plan, request.force ? Severity::Warning : Severity::Blocker,
                     "restore.notRecommended", restore.version.owner,
                     Message::tr("Not recommended. %1", {MessageList{objection}}));
-    plan.confirmation = {ConfirmationKind::TypeName, restore.version.owner.text(), true};
+    plan.confirmation = {ConfirmationKind::TypeName, request.owner.text(), true};
 }
 
 void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)

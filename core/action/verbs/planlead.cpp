@@ -135,6 +135,10 @@ Message planSummaryOf(const ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     if (!plan.verb || plan.blocked())
         return {};
+    // Without a peer that reports it, the node's return is not predicted.
+    if (plan.verb->kind == VerbKind::PowerOn
+        && plan.changes.nodes.value(plan.verb->node, NodeChange::Joins) == NodeChange::Unpredicted)
+        return Message::tr("%1 will be powered on.", {plan.verb->node.text()});
     Message lead = abruptCauseText(*plan.verb);
     if (lead.isEmpty())
         lead = overwriteText(plan, *plan.verb);

@@ -12,6 +12,7 @@
 #include "core/ctl/output/repairstate.h"
 #include "core/ctl/output/splitsides.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/guests.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/store/journal.h"
 
@@ -120,7 +121,14 @@ Planner savedCopyActionPlanner(const SplitBrainOptions &options)
                               .force = options.force,
                               .folder = options.folder.value_or(QString())};
     const auto plan = options.restore ? planRestore : planDrop;
-    return [request, plan](const ClusterSnapshot &now) { return plan(request, now); };
+    return [request, plan](const ClusterSnapshot &now) {
+        // Pacemaker's guests have names, as volumes do.
+        CopyRequest named = request;
+        if (const int id = idFromGuestName(request.owner.name);
+            request.owner.guest == 0 && guestWithId(id, now))
+            named.owner.guest = id;
+        return plan(named, now);
+    };
 }
 
 MakePlanner plannerOf(const SplitBrainOptions &options, const ResourceName &resource,

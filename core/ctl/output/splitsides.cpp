@@ -30,7 +30,7 @@ QString guestIdsText(const std::optional<QList<SplitGuest>> &guests)
         return rendered(Message::tr("unknown"));
     QStringList ids;
     for (const SplitGuest &guest : *guests)
-        ids << QString::number(guest.id);
+        ids << shortGuestName(guest.id, guest.name);
     return ids.isEmpty() ? rendered(Message::tr("none")) : ids.join(QStringLiteral(", "));
 }
 

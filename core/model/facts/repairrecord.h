@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/model/facts/statewords.h"
+#include "core/model/facts/vm.h"
 
 #include <QDateTime>
 #include <QMap>
@@ -52,8 +53,12 @@ struct SavedVolume {
 struct CopyOwner {
     int guest = 0;
     QString name = {};
-    QString text() const { return guest > 0 ? QString::number(guest) : name; }
-    friend bool operator==(const CopyOwner &, const CopyOwner &) = default;
+    QString text() const { return guest > 0 ? shortGuestName(guest, VmName(name)) : name; }
+    // A guest's name is only for display, and is not stored.
+    friend bool operator==(const CopyOwner &a, const CopyOwner &b)
+    {
+        return a.guest == b.guest && (a.guest > 0 || a.name == b.name);
+    }
 };
 
 // One owner's volumes from the discarded side, until they are restored or dropped.

@@ -194,6 +194,9 @@ QList<SavedVersion> savedVersions(const ClusterSnapshot &snapshot)
             addPart(versions, {record, copy});
     }
     for (SavedVersion &version : versions) {
+        if (isIdFromGuestName(version.owner.guest))
+            version.owner.name
+                = guestWithId(version.owner.guest, snapshot).value_or(GuestView()).name.text();
         version.state = stateOf(version, snapshot);
         version.obstacle = restoreObstacleOf(version, snapshot);
         version.usedSince = std::ranges::any_of(

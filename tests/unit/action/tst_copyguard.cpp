@@ -217,6 +217,21 @@ private slots:
         }
     }
 
+    void poweringOnTheFirstNodeDoesNotAnnounceItsStop()
+    {
+        ActionPlan plan{.changes = {.nodes = {{n1, NodeChange::Unpredicted}}},
+                        .verb = Verb{VerbKind::PowerOn, n1}};
+        QCOMPARE(logText(planSummaryOf(plan, afterPowerLoss())), u"n1 will be powered on."_s);
+    }
+
+    void aSavedCopyIsNamedAfterItsPacemakerGuest()
+    {
+        const CopyOwner stored{.guest = vm2};
+        const CopyOwner named{.guest = vm2, .name = u"vm2"_s};
+        QCOMPARE(named.text(), u"vm2"_s);
+        QCOMPARE(named, stored);
+    }
+
     void noVerbOnAHealthyClusterLosesWrites()
     {
         const ClusterSnapshot healthy = outputsWith(Cable::Connected).snapshot();
@@ -228,4 +243,5 @@ private slots:
 };
 
 BINOME_TEST(TstCopyGuard)
+#include "core/action/verbs/planlead.h"
 #include "tst_copyguard.moc"
