@@ -54,7 +54,8 @@ StageReport checkDiskReplacement(const SetupState &state)
     if (replacement.initializesDisk && replacement.chosenDisk.isEmpty())
         listDisks(state, report);
     report = report.withConclusion(StageState::Ready, {});
-    report.summary = Message::tr("Failed disk on %1", {replacement.node.text()});
+    report.summary = remainingVolumesText(state).value_or(
+        Message::tr("Failed disk on %1", {replacement.node.text()}));
     return report;
 }
 
@@ -88,6 +89,18 @@ void planDiskReplacement(const StageRequest &request, ActionPlan &plan)
 }
 } // namespace
 
+std::optional<Message> remainingVolumesText(const SetupState &state)
+{
+    StageReport checked;
+    const DiskReplacement replacement = diskReplacementOf(state, checked);
+    if (replacement.volumes.isEmpty()
+        || replacement.volumes.size() == surveyedVolumes(state.of(replacement.node)).size())
+        return std::nullopt;
+    const auto nameOfVolume = [](const VolumeReplacement &volume) { return volume.failed.target; };
+    return Message::tr("%1 has no disk for %2",
+                       {replacement.node.text(), listOf(replacement.volumes, nameOfVolume)});
+}
+
 QStringList postponeLosses(const SetupState &state, const ClusterSnapshot &snapshot,
                            ActionPlan &plan)
 {
@@ -110,10 +123,18 @@ QStringList postponeLosses(const SetupState &state, const ClusterSnapshot &snaps
     }
     if (!repairsOthers)
         return {};
+    // The stage's notes describe the copy of every volume.
+    plan.findings.removeIf([&losses](const Finding &finding) {
+        return finding.severity == Severity::Note
+            && std::ranges::any_of(finding.text.args, [&losses](const Argument &argument) {
+                   const QString *name = std::get_if<QString>(&argument);
+                   return name && losses.contains(name->section(u'/', 0, 0));
+               });
+    });
     for (const auto &[resource, loss] : losses.asKeyValueRange())
         warn(plan, "replace.postponed",
-             Message::tr("%1 is left for a separate plan, because %2.",
-                         {resource, MessageList{lossText(loss)}}));
+             Message::tr("%1 is left for a separate plan, because it would lose %2.",
+                         {resource, MessageList{lostWritesText(loss)}}));
     return losses.keys();
 }
 

@@ -8,6 +8,9 @@ namespace Core
 {
 // Rebuilds the DRBD volumes of a failed disk on a new one, while the guests keep running.
 Stage replaceDiskStage();
+// Names the volumes that still lack a disk, unless all of the node's do. A job continues only if
+// its last plan has changed the stage's summary.
+std::optional<Message> remainingVolumesText(const SetupState &state);
 // The resources whose copy would lose writes, if others can be repaired before the user decides on
 // that loss. Adds a warning for each to `plan`.
 QStringList postponeLosses(const SetupState &state, const ClusterSnapshot &snapshot,

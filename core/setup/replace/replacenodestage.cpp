@@ -89,8 +89,9 @@ StageReport checkNodeReplacement(const SetupState &state)
     case ReplacementPhase::Copy:
         if (needsNewVolumes(node))
             addFindingsOf(replaceDiskStage(), withoutStandby(node), report);
-        return report.withConclusion(StageState::Ready,
-                                     Message::tr("%1 has no copy of the data", name));
+        return report.withConclusion(
+            StageState::Ready,
+            remainingVolumesText(state).value_or(Message::tr("%1 has no copy of the data", name)));
     case ReplacementPhase::Admit:
         break;
     }

@@ -224,6 +224,31 @@ private slots:
                  u"NEW, lose writes of r1 on n2"_s);
     }
 
+    void theVolumesWithoutALossAreRepairedFirst()
+    {
+        const QByteArray onVolume = "backing /dev/data/r1\nkind volume\n";
+        SetupState state = Failed::state(onVolume + Failed::missing, onVolume + Failed::good);
+        // No node reports r2, so its lost disk may have had writes of its own.
+        for (const auto &[node, facts] :
+             {std::pair(n1, Failed::good), std::pair(n2, Failed::missing)})
+            state.surveys[node].facts[u"drbd-volume"_s]
+                << QString::fromLatin1(QByteArray(onVolume + facts).replace("r1", "r2").toBase64());
+        const ActionPlan plan = replacementPlan(state);
+        QCOMPARE(StagePlans::blockersOf(plan), QString());
+        QVERIFY(!losesWrites(plan)
+                && firstWith(plan.findings, &Finding::id, u"replace.postponed"_s));
+        QVERIFY(StagePlans::commandsOf(plan).contains(u"attach r1"));
+        QVERIFY(!StagePlans::commandsOf(plan).contains(u"r2"));
+
+        // The job goes on only if the first plan changes the summary.
+        const Stage &stage = *stageNamed(u"replace-disk"_s);
+        const Message before = checkStage(stage, state).summary;
+        state.surveys[n2].facts[u"drbd-volume"_s].first() = QString::fromLatin1(
+            QByteArray("disks UpToDate/UpToDate\n" + Failed::bothSides).toBase64());
+        QVERIFY(checkStage(stage, state).summary != before);
+        QVERIFY(losesWrites(replacementPlan(state)));
+    }
+
     void aResourceThatCouldNotStartIsStartedAndCleanedUp()
     {
         const SetupState state
@@ -334,4 +359,5 @@ private slots:
 
 BINOME_TEST(TstReplaceDisk)
 #include "core/action/safety/copyguard.h"
+#include "core/model/facts/firstof.h"
 #include "tst_replacedisk.moc"
