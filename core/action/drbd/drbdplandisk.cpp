@@ -76,8 +76,7 @@ void planAttach(DrbdDraft &draft)
         "drbd.resync",
         Message::tr("Blocks changed while the disk was detached will be resynced from the peer"));
     draft.addDrbdadmStep(
-        QT_TRANSLATE_NOOP("Core", "Attach the disk on %1"), "attach",
-        CopyEffects::reconnects({.volumes = {draft.name().text()}}),
+        QT_TRANSLATE_NOOP("Core", "Attach the disk on %1"), "attach", CopyEffects::none(),
         volumeCondition(draft.node(), draft.name(), Message::tr("disk attached"),
                         [](const DrbdResource &side) { return isDiskAttached(side.disk); }));
 }

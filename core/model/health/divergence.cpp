@@ -123,7 +123,10 @@ bool classifyByLog(Apart &apart, const QList<SideReport> &all, const LogIndicato
 
 bool classifyByGenerations(Apart &apart, const QList<SideReport> &all)
 {
-    if (apart.dataAncestry != Ancestry::Diverged && apart.dataAncestry != Ancestry::Unrelated)
+    // DRBD does not compare the metadata of a detached disk, so there is nothing to repair.
+    const auto hasNoDisk = [](const SideReport &report) { return isDiskLost(report.side.disk); };
+    if ((apart.dataAncestry != Ancestry::Diverged && apart.dataAncestry != Ancestry::Unrelated)
+        || std::ranges::any_of(all, hasNoDisk))
         return false;
     const bool diverged = apart.dataAncestry == Ancestry::Diverged;
     apart.kind = diverged ? DisconnectCause::SplitBrain : DisconnectCause::UnrelatedData;

@@ -10,6 +10,7 @@
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/divergence.h"
 #include "core/model/health/drbdfencing.h"
+#include "core/model/health/lastwriter.h"
 #include "core/model/health/newercopy.h"
 #include "core/model/health/policyoutcome.h"
 #include "core/model/prediction/clusterkind.h"
@@ -70,7 +71,7 @@ OwnWrites ownWritesWhileLinked(const DrbdCopy &copy, const DrbdCopy &other,
 {
     const DiskState disk = copy.isFresh ? copy.disk() : other.peerDisk();
     const DiskState otherDisk = other.isFresh ? other.disk() : copy.peerDisk();
-    if (comparison.isNewerOn(copy.node))
+    if (comparison.isNewerOn(copy.node) || comparison.order == CopyOrder::Diverged)
         return OwnWrites::Certain;
     if (comparison.isOlderOn(copy.node) && !copy.runsGuest && !other.runsGuest)
         return OwnWrites::None;
@@ -183,7 +184,7 @@ QList<VolumeCopies> drbdCopiesOf(const ClusterSnapshot &snapshot)
                     .areGuestsKnown = use.guestsKnown,
                     .copies = {nodeCopyOf(first, second, view, snapshot),
                                nodeCopyOf(second, first, view, snapshot)},
-                    .since = apart ? apart->since : QDateTime(),
+                    .since = apart ? apart->since : lastContactOfLostDisk(view, snapshot),
                     .evidence = view.evidence});
     }
     return all;

@@ -96,4 +96,19 @@ bool hasWrittenNothingAlone(const NodeName &node, const ReplicationView &view, c
     return wasSeenToFailConnected(machine, view, apart)
         || leftClusterWithConnection(node, peer, apart, snapshot);
 }
+
+QDateTime lastContactOfLostDisk(const ReplicationView &view, const ClusterSnapshot &snapshot)
+{
+    const DrbdLog *log = freshFact(snapshot, view.copies.older, &Machine::drbdLog);
+    if (!log || !isDiskLost(view.sides.value(view.copies.newer).disk))
+        return {};
+    const DrbdResource side = view.sides.value(view.copies.older);
+    QDateTime last;
+    // The node was Primary when it began to write alone. Later connections found it without a disk.
+    for (const DrbdLogEntry &entry : logEntriesForResource(side.name, side.minor, *log)) {
+        if (entry.peer == Role::Primary && entry.text.contains(u"pdsk( UpToDate"))
+            last = entry.at;
+    }
+    return last;
+}
 } // namespace Core

@@ -11,4 +11,8 @@ namespace Core
 // peer lost the connection to it. The peer must report an UpToDate disk. Pure.
 bool hasWrittenNothingAlone(const NodeName &node, const ReplicationView &view, const Apart &apart,
                             const ClusterSnapshot &snapshot);
+
+// For a connected volume whose newer copy is on a lost disk: when that disk was last replicated.
+// Invalid otherwise, or if the log of the other node does not say.
+QDateTime lastContactOfLostDisk(const ReplicationView &view, const ClusterSnapshot &snapshot);
 } // namespace Core

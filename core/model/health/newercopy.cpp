@@ -85,7 +85,10 @@ bool haveDiverged(const Apart &apart, const ComparedCopy &a, const ComparedCopy 
 {
     if (a.state.disk == DiskState::Inconsistent || b.state.disk == DiskState::Inconsistent)
         return false;
-    return apart.kind == DisconnectCause::SplitBrain
+    const auto isLeftBehind = [](const ComparedCopy &lost, const ComparedCopy &other) {
+        return lost.isLost() && lost.hasLaterGeneration && other.canWrite();
+    };
+    return apart.kind == DisconnectCause::SplitBrain || isLeftBehind(a, b) || isLeftBehind(b, a)
         || (mayHaveOwnGeneration(a, b) && mayHaveOwnGeneration(b, a));
 }
 
@@ -108,7 +111,7 @@ bool isNewerByDiskState(const ComparedCopy &copy, const ComparedCopy &other)
 
 bool isNewerByGeneration(const ComparedCopy &copy, const ComparedCopy &other)
 {
-    return copy.hasLaterGeneration && (!other.canWrite() || (copy.isLost() && copy.isLinked()));
+    return copy.hasLaterGeneration && !other.canWrite();
 }
 
 // An unreachable node may have written since its last report, so only a fresh copy can be older.

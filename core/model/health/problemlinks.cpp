@@ -121,7 +121,8 @@ bool followsFromGuest(const Problem &cause, const Problem &effect)
     using enum ProblemKind;
     if (effect.kind == FailoverUnknown)
         return true;
-    return effect.guest == cause.guest && isAnyOf(effect, {GuestCannotFailOver, Check});
+    return effect.guest == cause.guest && isAnyOf(effect, {GuestCannotFailOver, Check})
+        && !isCheck(effect, {"corosync.link"_L1}); // its remedy may protect the guest
 }
 
 bool followsFromDownLink(const Problem &link, const Problem &effect)
@@ -178,10 +179,12 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
         return isAnyOf(effect, {NoFailover, FailoverUnknown}) || isAboutVotes(effect);
     case NodeMaintenance: // Pacemaker stops DRBD on a node in standby
         return isLostFailover(effect) || isAnyOf(effect, {ReplicationInterrupted, DataUnknown});
+    case DiskLost:
+        return isLostFailover(effect)
+            || (effect.kind == GuestDown && effect.resource == cause.resource);
     case ClusterMaintenance:
     case SplitBrain:
     case Diverging:
-    case DiskLost:
     case ReplicationInterrupted:
     case Resync:
     case OutOfSync:

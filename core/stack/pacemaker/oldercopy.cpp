@@ -96,8 +96,7 @@ void checkOlderCopy(PlanDraft &draft, const AwaitedCopy &awaited)
             "fencing.now",
             Message::tr("%1 is waiting for a node to be fenced", {awaited.older().node.text()}),
             "rule 7");
-    else if (holder->online && !freshFact(draft.snapshot, awaited.holder, &Machine::drbd)
-             && !awaited.newer().isMissing)
+    else if (holder->online && !isMachineReachable(machineOf(draft.snapshot, awaited.holder)))
         draft.block("node.silent",
                     Message::tr("%1 is a cluster member, but this computer cannot reach it. "
                                 "Restore that connection first",

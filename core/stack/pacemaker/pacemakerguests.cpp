@@ -248,7 +248,8 @@ void planResourceCleanup(ResourceDraft &draft)
     draft.add(changeStep(draft.by,
                          {Message::tr("Clean up the failures of %1", {draft.name}),
                           crmResourceCommand(draft.name, {u"--cleanup"_s})},
-                         CopyEffects::startsWaiting(), {.goal = goal}));
+                         CopyEffects::starts({draft.verb.vmid}, {}) + CopyEffects::startsWaiting(),
+                         {.goal = goal}));
 }
 
 void planUnmanageResource(ResourceDraft &draft)

@@ -217,6 +217,19 @@ private slots:
         }
     }
 
+    void theFailedDiskCanBeAttachedWithoutALoss()
+    {
+        const Verb attach{.kind = VerbKind::Attach, .node = n1, .resource = ResourceName(u"vm2"_s)};
+        const ActionPlan plan = planVerb(attach, afterDiskFailure());
+        QVERIFY(!plan.blocked() && !losesWrites(plan));
+    }
+
+    void aCleanupThatStartsTheGuestThroughADisklessNodeNamesTheLoss()
+    {
+        const ClusterSnapshot linked = afterDiskFailure("Stopped", Cable::Connected);
+        QVERIFY(losesWrites(planVerb({.kind = VerbKind::RecoverService, .vmid = vm2}, linked)));
+    }
+
     void poweringOnTheFirstNodeDoesNotAnnounceItsStop()
     {
         ActionPlan plan{.changes = {.nodes = {{n1, NodeChange::Unpredicted}}},
