@@ -114,7 +114,7 @@ refuses_loss()
     printed "$(loss_on "$1")"
 }
 accept_loss() { accepted_loss=vm2; }
-announces_loss() { poll_interval=2 wait_for 240 grep -qi ' resolved Resolved with data loss' "$observed/alerts"; }
+announces_loss() { poll_interval=2 wait_for 240 grep -q ' ended .*Resolved with data loss' "$observed/alerts"; }
 is_in_sync() { [ "$(on "$1" drbdadm dstate "$2")" = UpToDate/UpToDate ]; }
 has_no_guest() { ! on "$1" test -e "/run/libvirt/qemu/$2.pid"; }
 # stays_stopped NODE SECONDS: nothing writes to the node's copy of vm2

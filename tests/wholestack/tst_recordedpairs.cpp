@@ -130,14 +130,21 @@ struct Judge {
     {
         const Problem *down = firstWith(problems, &Problem::id, u"guest.down:"_s + guest);
         const bool isAway = !isMachineReachable(machineOf(snapshot, ahead));
-        if (!down || !down->explainedBy.isEmpty() || !freshFact(snapshot, behind, &Machine::drbd))
+        if (!down || !freshFact(snapshot, behind, &Machine::drbd))
             return {};
         if (down->resource.isEmpty())
-            return isAway && copiesOf(snapshot).size() == 2 ? u"it does not say that it waits"_s
-                                                            : QString();
+            return isAway && down->explainedBy.isEmpty() ? u"it does not say that it waits"_s
+                                                         : QString();
         if (down->remedy == Remedy::RestoreNode && down->node != ahead)
             return u"the wrong node is to be restored"_s;
-        ++waysOut;
+        const QMap<Remedy, Verb> verbs{
+            {Remedy::RestoreNode, {.kind = VerbKind::RestoreNode, .node = down->node}},
+            {Remedy::PowerOn, {.kind = VerbKind::PowerOn, .node = down->node}},
+            {Remedy::DisableGuest, {.kind = VerbKind::DisableService, .vmid = down->guest}},
+            {Remedy::StartOlderCopy, {.kind = VerbKind::EnableService, .vmid = down->guest}}};
+        if (!verbs.contains(down->remedy))
+            return u"it offers no way out"_s;
+        waysOut += planVerb(verbs[down->remedy], snapshot).blocked() ? 0 : 1;
         return {};
     }
 
