@@ -23487,10 +23487,6 @@
         <translation>%1 sera démarré en Secondary sur %2.</translation>
     </message>
     <message>
-        <source>%1 is left for a separate plan, because %2.</source>
-        <translation>%1 fera l’objet d’un plan distinct, car %2.</translation>
-    </message>
-    <message>
         <source>The copy of %1 on %2 is back, so no write needs to be lost</source>
         <translation>La copie de %1 sur %2 est de retour&#xa0;: il n’est plus nécessaire de perdre des écritures</translation>
     </message>
@@ -23540,7 +23536,7 @@
     </message>
     <message>
         <source>If %1 was reinstalled, follow “Replace a node” in the manual</source>
-        <translation>Si %1 a été réinstallé, suivez « Remplacer un nœud » dans le manuel</translation>
+        <translation>Si %1 a été réinstallé, suivez «&#xa0;Remplacer un nœud&#xa0;» dans le manuel</translation>
     </message>
     <message>
         <source>If the disks of %1 are lost, make %2 Primary on %3, which loses %4</source>
@@ -23549,6 +23545,14 @@
     <message>
         <source>%1 is %2. Wait until the migration has ended</source>
         <translation>%1 est %2. Attendez la fin de la migration</translation>
+    </message>
+    <message>
+        <source>%1 has no disk for %2</source>
+        <translation>%1 n’a pas de disque pour %2</translation>
+    </message>
+    <message>
+        <source>%1 is left for a separate plan, because it would lose %2.</source>
+        <translation>%1 fera l’objet d’un plan distinct, car il perdrait %2.</translation>
     </message>
 </context>
 <context>
