@@ -23360,7 +23360,7 @@
     </message>
     <message>
         <source>These guests start once %1 is back with their data: %2</source>
-        <translation>Ces invités démarreront au retour de %1, qui détient leurs données&#xa0;: %2</translation>
+        <translation>Ces VM démarreront au retour de %1, qui détient leurs données&#xa0;: %2</translation>
     </message>
     <message>
         <source>%1. Connect %2 first</source>
@@ -23480,7 +23480,7 @@
     </message>
     <message>
         <source>%1 is Primary on %2 without a disk or a connection. Stop its guests, and make it Secondary first.</source>
-        <translation>%1 est Primary sur %2, sans disque ni connexion. Arrêtez ses invités, puis passez-le en Secondary.</translation>
+        <translation>%1 est Primary sur %2, sans disque ni connexion. Arrêtez ses VM, puis passez-le en Secondary.</translation>
     </message>
     <message>
         <source>%1 will be started as Secondary on %2.</source>
@@ -23553,6 +23553,10 @@
     <message>
         <source>%1 is left for a separate plan, because it would lose %2.</source>
         <translation>%1 fera l’objet d’un plan distinct, car il perdrait %2.</translation>
+    </message>
+    <message>
+        <source>When the cluster starts again, HA may start each guest on either node. Repair the replication before this stop</source>
+        <translation>Au redémarrage du cluster, la HA peut démarrer chaque VM sur l’un ou l’autre nœud. Réparez la réplication avant cet arrêt</translation>
     </message>
 </context>
 <context>

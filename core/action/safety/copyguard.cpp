@@ -44,6 +44,11 @@ bool isCausedByFailover(const WriteLoss &loss)
     return loss.cause == CopyEffectKind::Evacuates || loss.cause == CopyEffectKind::FailsOver;
 }
 
+bool stopsWholeCluster(const ActionPlan &plan)
+{
+    return plan.changes.stopsAllGuests || (plan.verb && plan.verb->kind == VerbKind::StopBoth);
+}
+
 // A later step finds the protected writes safe. checkCopies() verifies that they are.
 void applyProtection(const CopyEffects &effects, QList<VolumeCopies> &copies)
 {
@@ -70,9 +75,14 @@ QList<WriteLoss> lossesOfSteps(const ActionPlan &plan, const ClusterSnapshot &sn
         if (step.info.copies == checked)
             continue;
         checked = step.info.copies;
-        for (const WriteLoss &loss : lossesOf(checked, copies, snapshot)) {
-            const bool isStoppedFirst = isCausedByFailover(loss) && plan.changes.stopsAllGuests;
-            if (isStoppedFirst || isAccepted(loss, step.info.acceptedLosses))
+        for (WriteLoss loss : lossesOf(checked, copies, snapshot)) {
+            // A stop of both nodes moves no guest, but HA may start them on either node afterwards.
+            // It must stay possible, and cannot wait for an answer when the battery is running out.
+            const bool isClusterStop = isCausedByFailover(loss) && stopsWholeCluster(plan);
+            if (isClusterStop)
+                loss.cause = CopyEffectKind::FailsOver;
+            if ((isClusterStop && (!plan.verb || plan.verb->onBattery))
+                || isAccepted(loss, step.info.acceptedLosses))
                 continue;
             const auto known = std::ranges::find_if(losses, [&loss](const WriteLoss &other) {
                 return other.volume == loss.volume && other.node == loss.node;
@@ -159,8 +169,14 @@ void guardCopies(ActionPlan &plan, const ClusterSnapshot &snapshot)
             plan.confirmation.reason = true;
         }
     }
-    if (std::ranges::any_of(losses, isCausedByFailover))
+    if (std::ranges::any_of(losses, isCausedByFailover)) {
+        if (stopsWholeCluster(plan))
+            warn(plan, "copy.nextStart",
+                 Message::tr("When the cluster starts again, HA may start each guest on either "
+                             "node. Repair the replication before this stop"),
+                 "rule 13");
         reportHowToKeepGuestStopped(plan, snapshot);
+    }
     requireLossPhrase(plan.confirmation, losses);
     if (plan.blocked()) {
         plan.steps.clear();
