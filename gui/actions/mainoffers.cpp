@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/mainoffers.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/lostnode.h"
 #include "core/stack/stacks.h"
@@ -115,66 +116,41 @@ QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view)
 
 std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
 {
-    switch (remedy) {
-    case Core::Remedy::AckFence:
-        return Core::VerbKind::AckFence;
-    case Core::Remedy::LowerVotes:
-        return Core::VerbKind::LowerVotes;
-    case Core::Remedy::PowerOn:
-        return Core::VerbKind::PowerOn;
-    case Core::Remedy::PowerOff:
-        return Core::VerbKind::PowerOff;
-    case Core::Remedy::ResetService:
-        return Core::VerbKind::RecoverService;
-    case Core::Remedy::RestartDaemons:
-        return Core::VerbKind::RestartDaemons;
-    case Core::Remedy::RunDrill:
-        return Core::VerbKind::DrillPowerLoss;
-    case Core::Remedy::EndMaintenance:
-        return Core::VerbKind::EndMaintenance;
-    case Core::Remedy::ArmHa:
-        return Core::VerbKind::ArmHa;
-    case Core::Remedy::StartGuest:
-        return Core::VerbKind::StartGuest;
-    case Core::Remedy::Unfreeze:
-        return Core::VerbKind::ThawService;
-    case Core::Remedy::ClearConstraints:
-        return Core::VerbKind::ClearBans;
-    case Core::Remedy::Replicate:
-        return Core::VerbKind::Replicate;
-    case Core::Remedy::AttachDisk:
-        return Core::VerbKind::Attach;
-    case Core::Remedy::RestoreVotes:
-        return Core::VerbKind::RestoreVotes;
-    case Core::Remedy::JoinCluster:
-        return Core::VerbKind::JoinCluster;
-    case Core::Remedy::StartCluster:
-        return Core::VerbKind::ColdStart;
-    case Core::Remedy::RestoreNode:
-        return Core::VerbKind::RestoreNode;
-    case Core::Remedy::PauseReplication:
-        return Core::VerbKind::PauseReplication;
-    case Core::Remedy::DiscardWrites:
-        return Core::VerbKind::DiscardWrites;
-    case Core::Remedy::ReplaceDisk:
-        return Core::VerbKind::ReplaceDisk;
-    case Core::Remedy::StartOlderCopy:
-        return Core::VerbKind::EnableService;
-    case Core::Remedy::DisableGuest:
-        return Core::VerbKind::DisableService;
-    case Core::Remedy::Disconnect:
-        return Core::VerbKind::Disconnect;
-    case Core::Remedy::Demote:
-        return Core::VerbKind::Secondary;
-    case Core::Remedy::Promote:
-        return Core::VerbKind::Primary;
-    case Core::Remedy::None:
-    case Core::Remedy::RepairSplitBrain:
-    case Core::Remedy::ResumeJob:
-    case Core::Remedy::AbandonJob:
-        break;
-    }
-    return std::nullopt;
+    using Core::Remedy;
+    using Row = std::pair<Remedy, VerbKind>;
+    constexpr std::array verbs{
+        Row{Remedy::AckFence, VerbKind::AckFence},
+        Row{Remedy::LowerVotes, VerbKind::LowerVotes},
+        Row{Remedy::PowerOn, VerbKind::PowerOn},
+        Row{Remedy::PowerOff, VerbKind::PowerOff},
+        Row{Remedy::ResetService, VerbKind::RecoverService},
+        Row{Remedy::RestartDaemons, VerbKind::RestartDaemons},
+        Row{Remedy::RunDrill, VerbKind::DrillPowerLoss},
+        Row{Remedy::EndMaintenance, VerbKind::EndMaintenance},
+        Row{Remedy::ArmHa, VerbKind::ArmHa},
+        Row{Remedy::StartGuest, VerbKind::StartGuest},
+        Row{Remedy::Unfreeze, VerbKind::ThawService},
+        Row{Remedy::ClearConstraints, VerbKind::ClearBans},
+        Row{Remedy::Replicate, VerbKind::Replicate},
+        Row{Remedy::AttachDisk, VerbKind::Attach},
+        Row{Remedy::RestoreVotes, VerbKind::RestoreVotes},
+        Row{Remedy::JoinCluster, VerbKind::JoinCluster},
+        Row{Remedy::StartCluster, VerbKind::ColdStart},
+        Row{Remedy::RestoreNode, VerbKind::RestoreNode},
+        Row{Remedy::PauseReplication, VerbKind::PauseReplication},
+        Row{Remedy::DiscardWrites, VerbKind::DiscardWrites},
+        Row{Remedy::ReplaceDisk, VerbKind::ReplaceDisk},
+        Row{Remedy::StartOlderCopy, VerbKind::EnableService},
+        Row{Remedy::DisableGuest, VerbKind::DisableService},
+        Row{Remedy::Disconnect, VerbKind::Disconnect},
+        Row{Remedy::Demote, VerbKind::Secondary},
+        Row{Remedy::Promote, VerbKind::Primary},
+    };
+    constexpr std::array withoutVerb{Remedy::None, Remedy::RepairSplitBrain, Remedy::ResumeJob,
+                                     Remedy::AbandonJob};
+    static_assert(verbs.size() + withoutVerb.size() == Core::enumWords<Remedy>.size());
+    const Row *row = Core::firstWith(verbs, &Row::first, remedy);
+    return row ? std::optional(row->second) : std::nullopt;
 }
 
 Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/problem.h"
 #include "tests/faults/faultycluster.h"
 
 namespace Faults

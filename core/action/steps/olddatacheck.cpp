@@ -50,7 +50,7 @@ void reportStartObstacle(ActionPlan &plan, StartObstacle obstacle, const QString
                          const ClusterSnapshot &snapshot)
 {
     const QString resource = view.name.text();
-    const QString here = node.text();
+    const QString &here = node.text();
     const QString there = peerOf(snapshot, node).text();
     switch (obstacle) {
     case StartObstacle::None:

@@ -179,12 +179,10 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
         return isAnyOf(effect, {NoFailover, FailoverUnknown}) || isAboutVotes(effect);
     case NodeMaintenance: // Pacemaker stops DRBD on a node in standby
         return isLostFailover(effect) || isAnyOf(effect, {ReplicationInterrupted, DataUnknown});
-    case DiskLost:
-        return isLostFailover(effect)
-            || (effect.kind == GuestDown && effect.resource == cause.resource);
     case ClusterMaintenance:
     case SplitBrain:
     case Diverging:
+    case DiskLost:
     case ReplicationInterrupted:
     case Resync:
     case OutOfSync:
@@ -225,7 +223,9 @@ bool explains(const Problem &cause, const Problem &effect)
         return false;
     if (isNodeProblem(cause.kind))
         return followsFromNodeLoss(cause, effect);
-    return waitsForResource(effect, cause) || followsFromCause(cause, effect);
+    const bool waitsForDisk = cause.kind == ProblemKind::DiskLost
+        && effect.kind == ProblemKind::GuestDown && effect.resource == cause.resource;
+    return waitsForDisk || waitsForResource(effect, cause) || followsFromCause(cause, effect);
 }
 } // namespace
 

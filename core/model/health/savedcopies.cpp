@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/guests.h"
 #include "core/model/health/copydisks.h"
 
 #include <algorithm>

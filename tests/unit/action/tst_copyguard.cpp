@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/safety/copyguard.h"
 #include "core/action/steps/steps.h"
+#include "core/action/verbs/planlead.h"
 #include "core/ctl/actionoptions.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
@@ -256,5 +257,4 @@ private slots:
 };
 
 BINOME_TEST(TstCopyGuard)
-#include "core/action/verbs/planlead.h"
 #include "tst_copyguard.moc"

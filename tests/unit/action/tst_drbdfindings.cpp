@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/safeguards.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
 
@@ -395,5 +396,4 @@ void TstDrbdFindings::aNonDrbdVerbIsBlocked()
 }
 
 BINOME_TEST(TstDrbdFindings)
-#include "core/action/safety/safeguards.h"
 #include "tst_drbdfindings.moc"

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/copyguard.h"
 #include "core/action/splitbrain/dismissplans.h"
 #include "core/action/splitbrain/repairplan.h"
 #include "core/model/health/autodiscard.h"
@@ -228,5 +229,4 @@ private slots:
 };
 
 BINOME_TEST(TstSplitBrainPolicy)
-#include "core/action/safety/copyguard.h"
 #include "tst_splitbrainpolicy.moc"

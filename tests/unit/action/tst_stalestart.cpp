@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/copyguard.h"
 #include "core/stack/pve3/fenceplan.h"
 #include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
@@ -340,5 +341,4 @@ void TstStaleStart::theOutageIsEstimated()
 }
 
 BINOME_TEST(TstStaleStart)
-#include "core/action/safety/copyguard.h"
 #include "tst_stalestart.moc"

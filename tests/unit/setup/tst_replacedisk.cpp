@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/copyguard.h"
+#include "core/model/facts/firstof.h"
 #include "core/setup/repair/diskreplacement.h"
 #include "core/setup/repair/resourcefileedit.h"
 #include "tests/failedvolumes.h"
@@ -358,6 +360,4 @@ private slots:
 };
 
 BINOME_TEST(TstReplaceDisk)
-#include "core/action/safety/copyguard.h"
-#include "core/model/facts/firstof.h"
 #include "tst_replacedisk.moc"

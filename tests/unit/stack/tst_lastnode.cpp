@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/overrideplan.h"
+#include "core/action/safety/safeguards.h"
 #include "core/ctl/commands/powerstatus.h"
 #include "core/stack/pve3/bothnodesplan.h"
 #include "core/stack/pve3/fenceplan.h"
@@ -392,5 +393,4 @@ void TstLastNode::fencingANonMemberCausesAWarning()
 }
 
 BINOME_TEST(TstLastNode)
-#include "core/action/safety/safeguards.h"
 #include "tst_lastnode.moc"

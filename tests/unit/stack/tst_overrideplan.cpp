@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/overrideplan.h"
+#include "core/action/safety/safeguards.h"
 #include "core/ctl/commands/powerstatus.h"
 #include "core/stack/pve3/ackplan.h"
 #include "tests/fakecluster/fakeshell.h"
@@ -319,5 +320,4 @@ void TstOverridePlan::unsafeVoteLoweringIsBlocked()
 }
 
 BINOME_TEST(TstOverridePlan)
-#include "core/action/safety/safeguards.h"
 #include "tst_overrideplan.moc"
