@@ -109,6 +109,22 @@ QString acceptanceSentence(const Core::Acceptance &acceptance)
         .arg(acceptance.author, Words::moment(acceptance.until), acceptance.reason);
 }
 
+namespace
+{
+QString copyRemedyText(const Core::Problem &problem)
+{
+    if (problem.remedy == Core::Remedy::StartOlderCopy)
+        return ProblemWords::tr("Start from the older copy…");
+    if (problem.remedy == Core::Remedy::DisableGuest)
+        return ProblemWords::tr("Keep it stopped…");
+    if (problem.remedy == Core::Remedy::Disconnect)
+        return ProblemWords::tr("Disconnect %1…").arg(problem.resource.text());
+    if (problem.remedy == Core::Remedy::Demote)
+        return ProblemWords::tr("Make %1 Secondary…").arg(problem.resource.text());
+    return ProblemWords::tr("Make %1 Primary…").arg(problem.resource.text());
+}
+} // namespace
+
 QString remedyText(const Core::Problem &problem)
 {
     switch (problem.remedy) {
@@ -148,15 +164,11 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::StartCluster:
         return ProblemWords::tr("Start…");
     case Core::Remedy::StartOlderCopy:
-        return ProblemWords::tr("Start from the older copy…");
     case Core::Remedy::DisableGuest:
-        return ProblemWords::tr("Keep it stopped…");
     case Core::Remedy::Disconnect:
-        return ProblemWords::tr("Disconnect %1…").arg(problem.resource.text());
     case Core::Remedy::Demote:
-        return ProblemWords::tr("Make %1 Secondary…").arg(problem.resource.text());
     case Core::Remedy::Promote:
-        return ProblemWords::tr("Make %1 Primary…").arg(problem.resource.text());
+        return copyRemedyText(problem);
     case Core::Remedy::Unfreeze:
         return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:
