@@ -47,10 +47,11 @@ struct DrbdCopy {
 
 bool isReplacedNode(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const PacemakerStatus *status
-        = freshFact(snapshot, peerOf(snapshot, node), &Machine::pacemaker);
+    const auto holdsNewSystem = [](const PacemakerBan &ban) {
+        return ban.id.startsWith(holdIdPrefix(NodeHold::NewSystem));
+    };
     return hasNewSystem(machineOf(snapshot, node), snapshot)
-        || (status && holdOf(node, *status) == NodeHold::NewSystem);
+        || std::ranges::any_of(bindingBansOn(node, snapshot), holdsNewSystem);
 }
 
 DrbdCopy drbdCopyOn(const NodeName &node, const ReplicationView &view, const ResourceUse &use,

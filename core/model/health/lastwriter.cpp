@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/pacemakerguests.h"
 #include "core/model/health/drbdfencing.h"
 
 #include <algorithm>
@@ -26,7 +27,7 @@ bool isExcludedByHandler(const NodeName &peer, const ReplicationView &view,
     case PeerFencing::None:
         break;
     case PeerFencing::Constraint:
-        return freshFact(snapshot, peer, &Machine::pacemaker)
+        return isReportedByPacemaker(machineOf(snapshot, peer))
             && !isBannedByFenceHandler(view.name, peer, snapshot);
     case PeerFencing::OtherHandler:
         return true;
@@ -56,7 +57,7 @@ bool wasSeenToFailConnected(const Machine &node, const ReplicationView &view, co
         && std::abs(node.contact.since->secsTo(apart.since)) <= toleranceSeconds;
 }
 
-// Compares two times of the peer's clock. cman drops a dead node after the token and the consensus
+// Compares two times of the peer's clock. A dead node is dropped after the token and the consensus
 // timeouts, so an earlier loss of the replication link shows as a longer interval.
 bool leftClusterWithConnection(const NodeName &node, const NodeName &peer, const Apart &apart,
                                const ClusterSnapshot &snapshot)
