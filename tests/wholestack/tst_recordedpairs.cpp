@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/health.h"
+#include "core/model/health/jobs.h"
 #include "core/stack/stacks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
@@ -135,6 +136,11 @@ struct Judge {
         if (down->resource.isEmpty())
             return isAway && down->explainedBy.isEmpty() ? u"it does not say that it waits"_s
                                                          : QString();
+        const auto isItsStatus = [down](const Job &job) {
+            return job.state == JobState::Running && down->nextStep == runningJobText(job);
+        };
+        if (std::ranges::any_of(jobsOf(snapshot), isItsStatus)) // the way out is being taken
+            return {};
         if (down->remedy == Remedy::RestoreNode && down->node != ahead)
             return u"the wrong node is to be restored"_s;
         const QMap<Remedy, Verb> verbs{
