@@ -8212,6 +8212,10 @@
         <translation>Le nœud arrêté en dernier a les données les plus récentes et est allumé en premier. L’autre est allumé aussitôt après, pour éviter son fencing pendant le démarrage</translation>
     </message>
     <message>
+        <source>The state of DRBD before the stop is unknown. If the replication was interrupted, a guest may start on the copy that lacks its latest writes</source>
+        <translation>L’état de DRBD avant l’arrêt est inconnu. Si la réplication était interrompue, une VM peut démarrer sur la copie à laquelle manquent ses dernières écritures</translation>
+    </message>
+    <message>
         <source>Wait for %1 and %2 to form a quorate cluster</source>
         <translation>Attendre que %1 et %2 forment un cluster ayant le quorum</translation>
     </message>

@@ -156,6 +156,10 @@ NodeCopy nodeCopyOf(const DrbdCopy &copy, const DrbdCopy &other, const Replicati
     // On Proxmox VE 3 only the init script promotes a node, and it ends before the node joins.
     result.awaitsPromotion = copy.isFresh && !copy.isPrimary() && kindOf(snapshot).hasFenceDomain()
         && reportsQuorum(machineOf(snapshot, copy.node));
+    // That script does not wait long for a peer that was already disconnected.
+    if (!copy.isFresh && !other.isFresh && kindOf(snapshot).hasFenceDomain() && copy.last
+        && copy.last->disk == DiskState::UpToDate && !isConnected(connectionOf(*copy.last)))
+        result.servedBy = copy.node;
     if (result.ownWrites == OwnWrites::None)
         return result;
     if (copy.last && !copy.isMissing && !isConnected(connectionOf(*copy.last))

@@ -4,6 +4,8 @@
 
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
 
 #include <algorithm>
 
@@ -21,6 +23,19 @@ bool isStartedByHa(const GuestView &guest)
 {
     const bool hasGivenUp = guest.service && guest.service->state == ServiceState::Failed;
     return guest.highlyAvailable && shouldRun(guest) && !hasGivenUp;
+}
+
+// While both nodes are down, HA may start every guest on the one that returns.
+CopyEffects withStartsOfFirstNode(const CopyEffects &effects, const ClusterSnapshot &snapshot)
+{
+    CopyEffects all = effects;
+    for (const CopyEffect &effect : effects.all()) {
+        if (effect.kind == CopyEffectKind::Returns
+            && !isMachineReachable(machineOf(snapshot, effect.node))
+            && !isMachineReachable(machineOf(snapshot, peerOf(snapshot, effect.node))))
+            all = all + CopyEffects::startsWaiting(effect.node);
+    }
+    return all;
 }
 
 class LossFinder
@@ -210,7 +225,8 @@ QList<WriteLoss> lossesOf(const CopyEffects &effects, const QList<VolumeCopies> 
                           const ClusterSnapshot &snapshot)
 {
     QList<WriteLoss> losses;
-    for (const CopyEffect &effect : effects.all()) {
+    const CopyEffects all = withStartsOfFirstNode(effects, snapshot);
+    for (const CopyEffect &effect : all.all()) {
         LossFinder finder(snapshot, effect, losses);
         for (const VolumeCopies &volume : copies) {
             if (isInScope(volume, effect.scope))

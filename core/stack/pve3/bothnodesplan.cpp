@@ -18,6 +18,8 @@
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/servicesteps.h"
 
+#include <algorithm>
+
 namespace Core
 {
 using namespace std::chrono_literals;
@@ -276,6 +278,13 @@ void planColdStart(BothDraft &draft)
             "The node that stopped last has the newest data and is powered on first. The other "
             "node is powered on immediately afterwards, so that it is not fenced while booting"),
         "rule 4");
+    if (std::ranges::none_of(draft.snapshot.machines,
+                             [](const Machine &node) { return node.drbd.known(); }))
+        draft.warn("start.unread",
+                   Message::tr("The state of DRBD before the stop is unknown. If the replication "
+                               "was interrupted, a guest may start on the copy that lacks its "
+                               "latest writes"),
+                   "rule 13");
     warnOfLostDisabledState(draft.plan, draft.snapshot);
     draft.requireTypedName(draft.first().text());
     draft.add(conditionStep(Message::tr("Wait for %1 and %2 to form a quorate cluster",

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/copyguard.h"
+#include "core/model/facts/firstof.h"
+#include "tests/faults/articlepairs.h"
+#include "tests/testmain.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Faults;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// The console has seen the result of the events, and then both nodes were shut down by hand.
+void stopAfter(ArticlePairs &site, const QString &events)
+{
+    site.play(events);
+    site.snapshot();
+    site.play(u"shutdown node1; shutdown node2; wait 200"_s);
+}
+} // namespace
+
+// After a degraded stop, DRBD's init script promotes each copy without waiting for the other.
+class TstColdCopies : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aStartOfCopiesThatWereApartNamesTheLoss_data()
+    {
+        QTest::addColumn<Verb>("verb");
+        for (const int node : {1, 2}) {
+            QTest::addRow("cold start %d", node) << Verb{VerbKind::ColdStart, nodeName(node)};
+            QTest::addRow("power on %d", node) << Verb{VerbKind::PowerOn, nodeName(node)};
+        }
+    }
+
+    void aStartOfCopiesThatWereApartNamesTheLoss()
+    {
+        QFETCH(const Verb, verb);
+        ArticlePairs apart;
+        stopAfter(apart, u"cut drbd; wait 150"_s);
+        const ActionPlan plan = apart.plan(verb);
+        QVERIFY(!plan.blocked());
+        QVERIFY2(plan.confirmation.expected.contains(verb.node == nodeName(1) ? u"102" : u"100"),
+                 qPrintable(plan.confirmation.expected));
+
+        ArticlePairs healthy;
+        stopAfter(healthy, u"wait 150"_s);
+        const ActionPlan plain = healthy.plan(verb);
+        QVERIFY(!losesWrites(plain));
+        QVERIFY(!firstWith(plain.findings, &Finding::id, u"start.unread"_s));
+    }
+
+    void aNewConsoleSaysWhatItCannotRead()
+    {
+        ArticlePairs site;
+        stopAfter(site, u"cut drbd; wait 150"_s);
+        site.reopenConsole();
+        const ActionPlan plan = site.plan({VerbKind::ColdStart, nodeName(1)});
+        QVERIFY(firstWith(plan.findings, &Finding::id, u"start.unread"_s));
+    }
+};
+
+BINOME_TEST(TstColdCopies)
+#include "tst_coldcopies.moc"
