@@ -23562,6 +23562,14 @@
         <source>When the cluster starts again, HA may start each guest on either node. Repair the replication before this stop</source>
         <translation>Au redémarrage du cluster, la HA peut démarrer chaque VM sur l’un ou l’autre nœud. Réparez la réplication avant cet arrêt</translation>
     </message>
+    <message>
+        <source>%1 has a new system, without this resource</source>
+        <translation>%1 a un nouveau système, sans cette ressource</translation>
+    </message>
+    <message>
+        <source>Finish the replacement of %1</source>
+        <translation>Terminez le remplacement de %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -94,18 +94,32 @@ struct Judge {
 
     bool isStopped() const { return view && view->state == GuestState::Stopped; }
 
-    QString wrongSentence() const
+    QString sentenceMatching(const QRegularExpression &pattern) const
     {
-        const QRegularExpression wrong(
-            uR"(%1 is [^,;:]* behind|current data (is )?(only )?on %2|%2[^.;:]* (has|have) (the|its) only current copy|(only|disk of) %2 (received|can))"_s
-                .arg(ahead.text(), behind.text()));
         for (const Problem &problem : problems) {
             for (const Message &text : {problem.title, problem.consequence, problem.summary}) {
-                if (problem.subject == guest && logText(text).contains(wrong))
+                if (problem.subject == guest && logText(text).contains(pattern))
                     return logText(text);
             }
         }
         return {};
+    }
+
+    QString wrongSentence() const
+    {
+        return sentenceMatching(QRegularExpression(
+            uR"(%1 is [^,;:]* behind|current data (is )?(only )?on %2|%2[^.;:]* (has|have) (the|its) only current copy|(only|disk of) %2 (received|can))"_s
+                .arg(ahead.text(), behind.text())));
+    }
+
+    QString promiseOfLostCopy() const
+    {
+        if (sentenceMatching(QRegularExpression(u"on the lost disk of "_s + ahead.text()))
+                .isEmpty())
+            return {};
+        return sentenceMatching(QRegularExpression(
+            u"current data is on %1|%1[^.;:]* (has|have) the only current copy"_s.arg(
+                ahead.text())));
     }
 
     QString unguardedPlan() const
@@ -198,8 +212,9 @@ struct Score {
                 problems = healthOf(snapshot).problems;
             ++judgedMoments;
             const Judge moment{snapshot, *problems, guest, ahead};
-            for (const QString &complaint : {moment.wrongSentence(), moment.unguardedPlan(),
-                                             moment.wrongRemedy(waysOut), moment.harmfulAdvice()}) {
+            for (const QString &complaint :
+                 {moment.wrongSentence(), moment.promiseOfLostCopy(), moment.unguardedPlan(),
+                  moment.wrongRemedy(waysOut), moment.harmfulAdvice()}) {
                 if (!complaint.isEmpty())
                     complaints << u"%1 %2, ahead on %3: %4"_s.arg(time.toString(u"HH:mm:ss"), guest,
                                                                   ahead.text(), complaint);

@@ -4,6 +4,9 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/facts/nodehold.h"
+
+#include <algorithm>
 
 namespace Core
 {
@@ -21,6 +24,15 @@ bool hasNewSystem(const Machine &node, const ClusterSnapshot &snapshot)
         return error->detail.contains(u"No such file") && !loginLacksRights(node);
     const QString stack = QStringLiteral("corosync");
     return peer.providers.contains(stack) && !node.providers.contains(stack);
+}
+
+bool isReplacedNode(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const auto holdsNewSystem = [](const PacemakerBan &ban) {
+        return ban.id.startsWith(holdIdPrefix(NodeHold::NewSystem));
+    };
+    return hasNewSystem(machineOf(snapshot, node), snapshot)
+        || std::ranges::any_of(bindingBansOn(node, snapshot), holdsNewSystem);
 }
 
 bool hasUntrustedHostKey(const Machine &node)

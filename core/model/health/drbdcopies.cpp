@@ -6,7 +6,6 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/newsystem.h"
-#include "core/model/facts/nodehold.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/divergence.h"
 #include "core/model/health/drbdfencing.h"
@@ -44,15 +43,6 @@ struct DrbdCopy {
     }
     bool hasChanged() const { return isFresh && last->counters.outOfSync != Bytes(); }
 };
-
-bool isReplacedNode(const NodeName &node, const ClusterSnapshot &snapshot)
-{
-    const auto holdsNewSystem = [](const PacemakerBan &ban) {
-        return ban.id.startsWith(holdIdPrefix(NodeHold::NewSystem));
-    };
-    return hasNewSystem(machineOf(snapshot, node), snapshot)
-        || std::ranges::any_of(bindingBansOn(node, snapshot), holdsNewSystem);
-}
 
 DrbdCopy drbdCopyOn(const NodeName &node, const ReplicationView &view, const ResourceUse &use,
                     const ClusterSnapshot &snapshot)
