@@ -3,6 +3,7 @@
 #include "core/action/safety/copyguard.h"
 #include "core/model/facts/firstof.h"
 #include "tests/faults/articlepairs.h"
+#include "tests/faults/faultyconsole.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -60,6 +61,38 @@ private slots:
         site.reopenConsole();
         const ActionPlan plan = site.plan({VerbKind::ColdStart, nodeName(1)});
         QVERIFY(firstWith(plan.findings, &Finding::id, u"start.unread"_s));
+    }
+
+    void aNewConsoleKeepsTheGuestsOffTheOlderCopies_data()
+    {
+        QTest::addColumn<int>("first");
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("meanwhile");
+        for (const int node : {1, 2}) {
+            QTest::addRow("cut %d", node) << node << u"cut drbd; wait 150"_s << u"wait 1"_s;
+            QTest::addRow("repaired %d", node) << node << u"cut drbd; wait 150"_s << u"heal drbd"_s;
+            QTest::addRow("healthy %d", node) << node << u"wait 150"_s << u"wait 1"_s;
+        }
+    }
+
+    void aNewConsoleKeepsTheGuestsOffTheOlderCopies()
+    {
+        QFETCH(const int, first);
+        QFETCH(const QString, before);
+        QFETCH(const QString, meanwhile);
+        ArticlePairs site;
+        const std::set<int> guests = site.runningGuests();
+        stopAfter(site, before);
+        site.play(meanwhile);
+        site.reopenConsole();
+        const ActionPlan plan = site.plan({VerbKind::ColdStart, nodeName(first)});
+        QCOMPARE(plan.confirmation.expected, nodeName(first).text());
+
+        const ActionResult result = FaultyConsole(site).runPlan(plan);
+        site.play(u"wait 150"_s);
+        QVERIFY(site.takeLostWrites().isEmpty());
+        QCOMPARE(site.runningGuests(), guests);
+        QCOMPARE(result.outcome.kind == OutcomeKind::Done, site.world().cut.empty());
     }
 };
 

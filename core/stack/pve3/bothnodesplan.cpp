@@ -14,6 +14,7 @@
 #include "core/action/steps/serviceorder.h"
 #include "core/model/facts/membership.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/stack/pve3/coldcopiesstep.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/servicesteps.h"
@@ -281,10 +282,13 @@ void planColdStart(BothDraft &draft)
     if (std::ranges::none_of(draft.snapshot.machines,
                              [](const Machine &node) { return node.drbd.known(); }))
         draft.warn("start.unread",
-                   Message::tr("The state of DRBD before the stop is unknown. If the replication "
-                               "was interrupted, a guest may start on the copy that lacks its "
-                               "latest writes"),
+                   Message::tr("The state of DRBD before the stop is unknown. Keep this action "
+                               "running while the nodes boot, so that it can keep the guests off "
+                               "an older copy"),
                    "rule 13");
+    if (!isQuorateMemberNode(draft.first(), draft.snapshot)
+        && !isQuorateMemberNode(draft.other, draft.snapshot))
+        draft.add(outdateOlderCopiesStep(bootTimeout));
     warnOfLostDisabledState(draft.plan, draft.snapshot);
     draft.requireTypedName(draft.first().text());
     draft.add(conditionStep(Message::tr("Wait for %1 and %2 to form a quorate cluster",
