@@ -113,14 +113,24 @@ bool canRebuildNodes(const ClusterSnapshot &snapshot)
     return usesResourceTerms(snapshot) || (isPair && !kindOf(snapshot).hasFenceDomain());
 }
 
+// No plan of these steps can ask for a confirmation, so the advice names the loss.
+Message manualReplacementAdvice(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    Message advice = Message::tr("%1 has a new system or a new host key. Follow “Replace a node” "
+                                 "in the manual, then run this job again",
+                                 {node.text()});
+    for (const WriteLoss &loss : lossesOf(CopyEffects::erases(node), copiesOf(snapshot), snapshot))
+        advice = Message::tr("%1. Without the old disks, %2",
+                             {MessageList{advice}, MessageList{lossText(loss)}});
+    return advice;
+}
+
 Message newSystemObstacle(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const Machine &machine = machineOf(snapshot, node);
     if (!canRebuildNodes(snapshot)
         && (hasUntrustedHostKey(machine) || hasNewSystem(machine, snapshot)))
-        return Message::tr("%1 has a new system or a new host key. Follow “Replace a node” in the "
-                           "manual, then run this job again",
-                           {node.text()});
+        return manualReplacementAdvice(node, snapshot);
     if (hasUntrustedHostKey(machine))
         return Message::tr("The host key of %1 is not trusted. If the node was reinstalled, give "
                            "its new fingerprint to “Node replacement” on the Setup page, or to "

@@ -120,6 +120,9 @@ Message copyOrderText(const ReplicationView &view, const NodeName &leaving)
     case CopyOrder::OneIsNewer:
         break;
     }
+    if (copies.isNewerLost)
+        return Message::tr("%1 is disconnected. Its latest writes were only on the lost disk of %2",
+                           names.first(2));
     if (copies.isOlderOn(leaving))
         return Message::tr("%1 is disconnected. The current data is only on %2", names);
     if (copies.isOlderBanned)

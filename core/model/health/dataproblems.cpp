@@ -6,7 +6,6 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
-#include "core/model/facts/newsystem.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/diskproblems.h"
 #include "core/model/health/drbd9problems.h"
@@ -151,8 +150,7 @@ void addInterruptionAdvice(Problem &problem, const ReplicationView &view, const 
 {
     const CopyComparison &copies = view.copies;
     // The constraint still names a node whose newer copy went with its old system.
-    if (!copies.newer.isEmpty() && !apart.sides.contains(copies.newer)
-        && isReplacedNode(copies.newer, snapshot)) {
+    if (copies.isNewerLost && !apart.sides.contains(copies.newer)) {
         problem.nextStep = Message::tr("Finish the replacement of %1", {copies.newer.text()});
         return;
     }

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/newsystem.h"
 #include "core/model/health/drbdfencing.h"
 #include "core/model/health/lastwriter.h"
 
@@ -21,6 +22,7 @@ struct ComparedCopy {
     bool wasPrimary = false;
     bool isBanned = false;
     bool hasLaterGeneration = false;
+    bool isReplaced = false;
 
     bool isUpToDate() const { return state.disk == DiskState::UpToDate; }
     bool isLost() const { return isFresh && isDiskLost(state.disk); }
@@ -65,7 +67,8 @@ ComparedCopy comparedCopyOn(const NodeName &node, const ReplicationView &view, c
             .wasPrimary = apart.sides.value(node).wasPrimary,
             .isBanned = isBannedByFenceHandler(view.name, node, snapshot),
             .hasLaterGeneration
-            = apart.dataAncestry == newer || hasLaterGenerationOnLostDisk(node, view, snapshot)};
+            = apart.dataAncestry == newer || hasLaterGenerationOnLostDisk(node, view, snapshot),
+            .isReplaced = isReplacedNode(node, snapshot)};
 }
 
 // A Primary starts a new data generation when it loses its peer, unless fencing suspends it first.
@@ -142,7 +145,8 @@ CopyComparison orderedCopies(const ComparedCopy &newer, const ComparedCopy &olde
     return {.order = CopyOrder::OneIsNewer,
             .newer = newer.node,
             .older = older.node,
-            .isOlderBanned = older.isBanned};
+            .isOlderBanned = older.isBanned,
+            .isNewerLost = newer.isFresh ? newer.isLost() : newer.isReplaced};
 }
 
 bool hasNoExclusiveWrites(const ComparedCopy &copy)

@@ -4,7 +4,6 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
-#include "core/model/facts/newsystem.h"
 #include "core/model/health/divergence.h"
 #include "core/model/health/newercopy.h"
 
@@ -172,8 +171,7 @@ NodeName interruptedResyncTarget(const Side &side, const NodeName &absent)
 }
 
 // One side is unreachable, so the evidence comes from the other side only.
-void assessOneSide(ReplicationView &view, const Side &side, const NodeName &absent,
-                   const ClusterSnapshot &snapshot)
+void assessOneSide(ReplicationView &view, const Side &side, const NodeName &absent)
 {
     if (isConnected(side.connection())) {
         setReplicationVerdict(view, VerdictState::Unknown,
@@ -183,7 +181,7 @@ void assessOneSide(ReplicationView &view, const Side &side, const NodeName &abse
         setReplicationVerdict(view, VerdictState::Warning,
                               QT_TRANSLATE_NOOP("Core", "%1 is %2 behind, not replicating"),
                               {waits.text(), side.outOfSync()});
-    } else if (view.copies.isNewerOn(absent) && isReplacedNode(absent, snapshot)) {
+    } else if (view.copies.isNewerOn(absent) && view.copies.isNewerLost) {
         setReplicationVerdict(
             view, VerdictState::Warning,
             QT_TRANSLATE_NOOP("Core", "%1 has a new system, without this resource"),
@@ -239,7 +237,7 @@ void assessBothSides(ReplicationView &view, const Side &a, const Side &b, const 
 }
 
 void assessSides(ReplicationView &view, const Sides &sides, const NodeName &absent,
-                 const Apart &apart, const ClusterSnapshot &snapshot)
+                 const Apart &apart)
 {
     if (sides.isEmpty()) {
         setReplicationVerdict(view, VerdictState::Unknown,
@@ -248,7 +246,7 @@ void assessSides(ReplicationView &view, const Sides &sides, const NodeName &abse
     } else if (assessDiskStates(view, sides) || assessResync(view, sides, absent)) {
         return;
     } else if (sides.size() == 1) {
-        assessOneSide(view, sides.first(), absent, snapshot);
+        assessOneSide(view, sides.first(), absent);
         if (sides.first().connection() == DrbdConnection::StandAlone)
             assessSplitBrain(view, sides.first(), absent, apart);
     } else {
@@ -289,7 +287,7 @@ QList<ReplicationView> replicationOf(const ClusterSnapshot &snapshot)
                 absent = node;
         }
         view.copies = compareCopies(view, apart.value(view.name), snapshot);
-        assessSides(view, fresh, absent, apart.value(view.name), snapshot);
+        assessSides(view, fresh, absent, apart.value(view.name));
     }
     return views.values();
 }

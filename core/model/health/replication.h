@@ -20,6 +20,7 @@ struct CopyComparison {
     NodeName newer = {};
     NodeName older = {};
     bool isOlderBanned = false; // a constraint of DRBD's fence-peer handler forbids its promotion
+    bool isNewerLost = false; // with its disk, or with the old system of its node
 
     bool isNewerOn(const NodeName &node) const { return !node.isEmpty() && newer == node; }
     bool isOlderOn(const NodeName &node) const { return !node.isEmpty() && older == node; }

@@ -101,10 +101,14 @@ Message outdatedCopyObstacleOn(const NodeName &node, const QString &name,
         const auto usesCopy = [&users](const PacemakerResource &member) {
             return users.contains(idFromGuestName(member.id));
         };
-        if (std::ranges::any_of(members, usesCopy))
-            return Message::tr(
-                "the current data is only on %1; DRBD's constraint must stay until %2 has resynced",
-                {view.copies.newer.text(), node.text()});
+        if (std::ranges::none_of(members, usesCopy))
+            continue;
+        if (view.copies.isNewerLost)
+            return Message::tr("its latest writes were only on the lost disk of %1",
+                               {view.copies.newer.text()});
+        return Message::tr(
+            "the current data is only on %1; DRBD's constraint must stay until %2 has resynced",
+            {view.copies.newer.text(), node.text()});
     }
     return {};
 }
