@@ -20,7 +20,7 @@ printf '%s\n' "$guids" "$paths" | awk '
 listing == 1 { guid[++line] = $1; next }
 {
   match($0, /^\t */)
-  printf "vdev %d %s %s %d %s\n", (RLENGTH - 1) / 2, guid[++line], (NF > 1 ? $2 : "-"), (($3 $4 $5) ~ /[1-9]/), $1
+  printf "vdev %d %s %s %s %s\n", (RLENGTH - 1) / 2, guid[++line], (NF > 1 ? $2 : "-"), ($3 "/" $4 "/" $5), $1
 }'
 
 [ "$(root_pool)" != "$pool" ] || echo "root-pool yes"

@@ -7,8 +7,8 @@
 # Inputs: root
 root_pool() { awk '$2 == "/" && $3 == "zfs" { sub(/\/.*/, "", $1); print $1 }' "$root/proc/mounts" 2>/dev/null; }
 
-# Reads `zpool status -LP POOL`. Caches and spares come after the members.
-working_members() { awk '/^\t(cache|spares)/ { exit } $1 ~ /^\/dev\// && $2 == "ONLINE" { print $1 }'; }
+# Reads `zpool status -LP POOL`. Caches and spares come after the members. ZFS still uses a DEGRADED disk.
+working_members() { awk '/^\t(cache|spares)/ { exit } $1 ~ /^\/dev\// && $2 ~ /^(ONLINE|DEGRADED)$/ { print $1 }'; }
 
 # disk_of NAME: the disk that has this partition, or NAME itself.
 disk_of() {

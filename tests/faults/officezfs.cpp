@@ -118,10 +118,11 @@ std::optional<Lab::Answer> OfficeZfs::runDiskScript(const QString &script,
     const Office::Mirror mirror = m_host.local().pool.mirror;
     if (script.contains(u"surveyed yes")) {
         const QString second = mirror == Office::Mirror::Degraded
-            ? u"4417202961503728115 UNAVAIL 0 4417202961503728115"_s
-            : u"12 ONLINE 0 /dev/sdb3"_s;
+            ? u"4417202961503728115 UNAVAIL 0/0/0 4417202961503728115"_s
+            : u"12 ONLINE 0/0/0 /dev/sdb3"_s;
         return Office::printed(
-            u"vdev 0 rpool ONLINE 0 rpool\nvdev 1 10 ONLINE 0 mirror-0\nvdev 2 11 ONLINE 0 "
+            u"vdev 0 rpool ONLINE 0/0/0 rpool\nvdev 1 10 ONLINE 0/0/0 mirror-0\nvdev 2 11 ONLINE "
+            u"0/0/0 "
             u"/dev/sda3\n"
             "vdev 2 %1\nroot-pool yes\nmember /dev/sda3 /dev/sda 3 2 1900000000 512\n"
             "candidate /dev/sdc\ntable %2\n%3surveyed yes\n"_s

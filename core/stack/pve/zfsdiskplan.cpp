@@ -191,6 +191,11 @@ Message poolObstacle(const DiskReplacement &job)
 {
     const ZfsDiskSurvey &survey = job.survey;
     const QList<Argument> names{job.pool, job.node.text()};
+    if (survey.suspects.size() > 1)
+        return Message::tr(
+            "Several disks of %1 have errors: %3. Compare their SMART status. Then run "
+            "“zpool clear %1 DISK” on %2 for each disk that stays for now",
+            names + QList<Argument>{survey.suspects});
     if (survey.failedGuid.isEmpty())
         return Message::tr("No disk of a mirror or RAID-Z group in %1 on %2 has failed", names);
     if (survey.isReplacing)
@@ -221,6 +226,7 @@ ActionPlan completedDiskPlan(ActionPlan plan, const QString &pool,
         block(plan, "disk.pool", obstacle);
         return plan;
     }
+    note(plan, "disk.replaced", job.survey.suspects.constFirst());
     job.model = job.survey.model.value_or(ModelDisk());
     chooseNewDisk(plan, job, verb.disk);
     if (plan.blocked())

@@ -5,6 +5,8 @@
 #include "core/base/nodescript.h"
 #include "core/model/facts/firstof.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace Core
@@ -20,7 +22,7 @@ struct Vdev {
     int depth = 0;
     QString guid;
     QString state;
-    bool hasErrors = false;
+    QString errors;
     QString name;
     bool isLeaf = true;
     qsizetype group = -1; // the index of its top-level vdev
@@ -32,8 +34,8 @@ QList<Vdev> vdevsOf(const SurveyFacts &facts)
     QList<Vdev> vdevs;
     for (const QString &line : facts.value(u"vdev"_s)) {
         const QStringList fields = line.split(u' ');
-        Vdev vdev{fields.value(0).toInt(), fields.value(1), fields.value(2),
-                  fields.value(3) == u"1", fields.value(4)};
+        Vdev vdev{fields.value(0).toInt(), fields.value(1), fields.value(2), fields.value(3),
+                  fields.value(4)};
         if (!vdevs.isEmpty() && vdev.depth > vdevs.last().depth)
             vdevs.last().isLeaf = false;
         const auto parent
@@ -50,17 +52,28 @@ QList<Vdev> vdevsOf(const SurveyFacts &facts)
     return vdevs;
 }
 
-// A disk that has failed comes before one that only has errors.
-const Vdev *memberToReplace(const QList<Vdev> &vdevs)
+// A disk that has failed comes before those that still work. ZFS reads a DEGRADED one too.
+QList<const Vdev *> suspectMembers(const QList<Vdev> &vdevs)
 {
-    const auto isRedundant = [](const Vdev &vdev) {
-        return vdev.isLeaf && vdev.depth > 1 && vdev.guid.toULongLong() != 0;
-    };
-    const Vdev *failed = firstOf(
-        vdevs, [&](const Vdev &vdev) { return isRedundant(vdev) && vdev.state != u"ONLINE"; });
-    return failed
-        ? failed
-        : firstOf(vdevs, [&](const Vdev &vdev) { return isRedundant(vdev) && vdev.hasErrors; });
+    static const QRegularExpression someError(u"[1-9]"_s);
+    QList<const Vdev *> suspects;
+    for (const Vdev &vdev : vdevs) {
+        if (!vdev.isLeaf || vdev.depth <= 1 || vdev.guid.toULongLong() == 0)
+            continue;
+        if (vdev.state != u"ONLINE" && vdev.state != u"DEGRADED")
+            return {&vdev};
+        if (vdev.state != u"ONLINE" || vdev.errors.contains(someError))
+            suspects << &vdev;
+    }
+    return suspects;
+}
+
+Message memberStateText(const Vdev &member)
+{
+    const QStringList errors = member.errors.split(u'/');
+    return Message::tr(
+        "%1 is %2, with %3 read, %4 write and %5 checksum errors",
+        {member.name, member.state, errors.value(0), errors.value(1), errors.value(2)});
 }
 
 // Prefers a disk that boots, then the smallest.
@@ -123,7 +136,11 @@ Expected<ZfsDiskSurvey> parseZfsDiskSurvey(const QByteArray &output, const QStri
     for (const QString &part : std::as_const(parts))
         survey.candidates << candidateOf(parseSurveyFacts(part.toUtf8()), wanted);
     const QList<Vdev> vdevs = vdevsOf(facts);
-    if (const Vdev *failed = memberToReplace(vdevs)) {
+    const QList<const Vdev *> suspects = suspectMembers(vdevs);
+    for (const Vdev *suspect : suspects)
+        survey.suspects << memberStateText(*suspect);
+    if (suspects.size() == 1) {
+        const Vdev *failed = suspects.first();
         survey.failedGuid = failed->guid;
         survey.failedName = failed->name;
         survey.model = modelFor(*failed, vdevs, facts);

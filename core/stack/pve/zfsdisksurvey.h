@@ -5,7 +5,7 @@
 #include "core/action/steps/surveyeddisk.h"
 
 // Reads what the replacement of a ZFS disk needs, with resources/node/zfs-disk-survey.sh:
-//   vdev DEPTH GUID STATE HAS-ERRORS NAME    each line of the pool's configuration
+//   vdev DEPTH GUID STATE READ/WRITE/CKSUM NAME    each line of the pool's configuration
 //   member PATH DISK PARTITION BOOT-PARTITION SECTORS SECTOR-SIZE
 //   candidate DISK                           followed by the facts of probe-disk.sh
 namespace Core
@@ -30,6 +30,9 @@ struct ZfsCandidate {
 struct ZfsDiskSurvey {
     QString failedGuid; // empty if no redundant member needs a replacement
     QString failedName;
+    // The state and errors of that member. If several have errors but still work, none is chosen,
+    // and all are listed.
+    MessageList suspects;
     std::optional<ModelDisk> model; // from the same mirror or RAID-Z group
     bool isReplacing = false; // that member already has a replacement
     bool isRootPool = false;

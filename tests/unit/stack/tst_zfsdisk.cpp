@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/steps/steps.h"
 #include "core/model/facts/firstof.h"
 #include "core/stack/pve/zfsdisksurvey.h"
 #include "core/stack/stacks.h"
@@ -13,12 +14,13 @@ using namespace Qt::StringLiterals;
 namespace
 {
 // The tables have the form that OpenZFS 2.3.2 prints after the loss of a boot disk.
-QByteArray statusWith(const QByteArray &members)
+QByteArray statusWith(const QByteArray &members,
+                      const QByteArray &lost
+                      = "\t    13229236587590793709  UNAVAIL  0  0  0  was /dev/sdb3\n")
 {
     return "  pool: rpool\n state: DEGRADED\nconfig:\n\n\tNAME   STATE  READ WRITE CKSUM\n"
            "\trpool  DEGRADED  0  0  0\n"
-        + members + "\t    13229236587590793709  UNAVAIL  0  0  0  was /dev/sdb3\n\n"
-        + "errors: No known data errors\n";
+        + members + lost + "\nerrors: No known data errors\n";
 }
 
 const QByteArray blankDisk = "disk-sectors 6291456\ndisk-sector-size 512\ndisk-probed yes\n";
@@ -47,6 +49,20 @@ struct DegradedNode : ProbedPair {
         }
         QDir(box.root()).mkpath(u"dev/disk/by-uuid"_s);
         QFile::link(u"../../sda2"_s, bootLink());
+    }
+
+    // Each row has a state and three error counts. The members are sda3, sdb3 and so on.
+    void setMembers(const QByteArrayList &rows)
+    {
+        QByteArray guids = "\t  70  DEGRADED  0  0  0\n";
+        QByteArray paths = "\t  mirror-0  DEGRADED  0  0  0\n";
+        for (char member = 0; member < rows.size(); ++member) {
+            guids += "\t    " + QByteArray::number(71 + member) + "  " + rows[member] + '\n';
+            paths += "\t    /dev/sd" + QByteArray(1, char('a' + member)) + "3  " + rows[member]
+                + '\n';
+        }
+        box.write(u"/guids"_s, statusWith(guids, {}));
+        box.write(u"/paths"_s, statusWith(paths, {}));
     }
 
     QString bootLink() const { return box.root() + u"/dev/disk/by-uuid/B198-5529"_s; }
@@ -138,6 +154,43 @@ private slots:
         QVERIFY(plan.blocked() && plan.steps.empty());
         const QString refusal = logText(plan.findings.first().text);
         QVERIFY2(refusal.contains(reason), qPrintable(refusal));
+    }
+
+    void aDiskIsNeverGuessed_data()
+    {
+        QTest::addColumn<QByteArrayList>("rows");
+        QTest::addColumn<QString>("replaced");
+        const QByteArrayList suspects{"ONLINE  0  0  1", "ONLINE  412  0  0",
+                                      "DEGRADED  0  0  1.2K"};
+        for (const QByteArray &first : suspects) {
+            QTest::addRow("healthy, %s", first.constData())
+                << QByteArrayList{"ONLINE  0  0  0", first} << u"72"_s;
+            QTest::addRow("%s, faulted", first.constData())
+                << QByteArrayList{first, "FAULTED  0  3  0"} << u"72"_s;
+            for (const QByteArray &second : suspects)
+                QTest::addRow("%s, %s", first.constData(), second.constData())
+                    << QByteArrayList{first, second} << QString();
+        }
+    }
+
+    void aDiskIsNeverGuessed()
+    {
+        QFETCH(const QByteArrayList, rows);
+        QFETCH(const QString, replaced);
+        DegradedNode node;
+        node.setMembers(rows);
+        const ActionPlan plan = node.planWith(candidate("sdc", blankDisk));
+        const QString said
+            = listOf(plan.findings, [](const Finding &one) { return logText(one.text); });
+        QVERIFY2(plan.blocked() == replaced.isEmpty(), qPrintable(said));
+        QVERIFY(replaced.isEmpty()
+                || previewsOf(plan).contains(u"zpool replace rpool "_s + replaced));
+        for (const QByteArray &row : replaced.isEmpty() ? rows : rows.last(1)) {
+            const QStringList fields = QString::fromLatin1(row).split(u' ', Qt::SkipEmptyParts);
+            QVERIFY2(said.contains(u"%1 read, %2 write and %3 checksum"_s.arg(fields[1], fields[2],
+                                                                              fields[3])),
+                     qPrintable(said));
+        }
     }
 
     void aRootDiskWithoutABootPartitionIsAProblemAndNoModel()
