@@ -16,6 +16,7 @@ done
 if [ -z "$suspended" ]; then
   timeout 45 zpool list -H -o name,guid | tr '\t' ' ' | sed 's/^/zpool-guid /'
   timeout 45 zfs list -Hp -d 0 -o name,used | tr '\t' ' ' | sed 's/^/zpool-used /'
+  timeout 45 zfs list -H -t filesystem -o name,encryption,mountpoint | tr '\t' ' ' | sed 's/^/dataset-properties /'
   [ -e /etc/corosync/corosync.conf ] ||
     timeout 45 zpool import -d /dev/disk/by-id | awk '$1 == "pool:" { name = $2 } $1 == "id:" { print "zpool-importable", name, $2 }'
 fi

@@ -58,6 +58,63 @@ QStringList missingDatasets(const NewNode &node)
     return datasets;
 }
 
+// A replica inherits both from the dataset of its storage. Containers need the mount point that
+// storage.cfg has for both nodes.
+struct DatasetProperties {
+    bool isEncrypted = false;
+    QString mountPoint;
+};
+
+std::optional<DatasetProperties> propertiesOf(const QString &dataset, const MachineSurvey &survey)
+{
+    const QString line = poolFacts(survey, "dataset-properties", dataset).value(0);
+    if (!line.contains(u' '))
+        return std::nullopt;
+    return DatasetProperties{line.section(u' ', 0, 0) != u"off", line.section(u' ', 1)};
+}
+
+// Those that the dataset has, or would inherit if it were created.
+DatasetProperties inheritedPropertiesOf(const QString &dataset, const MachineSurvey &survey)
+{
+    for (QString parent = dataset; !parent.isEmpty(); parent = parent.section(u'/', 0, -2)) {
+        if (std::optional<DatasetProperties> found = propertiesOf(parent, survey)) {
+            found->mountPoint += dataset.sliced(parent.size());
+            return *found;
+        }
+        if (!parent.contains(u'/'))
+            break;
+    }
+    return {.mountPoint = u'/' + dataset};
+}
+
+void checkDatasetProperties(const NewNode &node, const QString &dataset, StageReport &report)
+{
+    const bool exists = node.survey().values("dataset").contains(dataset);
+    const std::optional<DatasetProperties> wanted = propertiesOf(dataset, node.source());
+    if (!wanted || (exists && !propertiesOf(dataset, node.survey())))
+        return report.block(
+            "setup.replace.properties",
+            Message::tr("%2 has not reported the encryption and the mount point of %1. Check “zfs "
+                        "list” there.",
+                        {dataset, (wanted ? node.name : node.survivor).text()}));
+    const DatasetProperties found = inheritedPropertiesOf(dataset, node.survey());
+    const QList<Argument> names{dataset, node.name.text(), node.survivor.text()};
+    if (wanted->isEncrypted && !found.isEncrypted) {
+        report.block("setup.replace.encryption",
+                     Message::tr("%1 is encrypted on %3, but %2 would store its replicas in clear. "
+                                 "Create it on %2 with encryption, and load its key.",
+                                 names));
+    } else if (exists && found.mountPoint != wanted->mountPoint) {
+        const Command fix
+            = commandLine({u"zfs"_s, u"set"_s, u"mountpoint="_s + wanted->mountPoint, dataset});
+        report.block(
+            "setup.replace.mountpoint",
+            Message::tr("%1 is mounted elsewhere on %2 than on %3, so containers could not "
+                        "start there. Run “%4” on %2.",
+                        names + QList<Argument>{QString::fromUtf8(shellLine(fix))}));
+    }
+}
+
 struct MissingPools {
     QStringList importable;
     QStringList lost;
@@ -144,14 +201,18 @@ Step importPoolStep(const NewNode &node, const QString &pool)
           Message::tr("%2 has no online pool named %1.", {pool, node.name.text()})}});
 }
 
-Step createDatasetStep(const NodeName &node, const QString &dataset)
+Step createDatasetStep(const NewNode &node, const QString &dataset)
 {
+    QStringList create{u"zfs"_s, u"create"_s, u"-p"_s};
+    const QString mountPoint = inheritedPropertiesOf(dataset, node.source()).mountPoint;
+    if (mountPoint != inheritedPropertiesOf(dataset, node.survey()).mountPoint)
+        create << u"-o"_s << u"mountpoint="_s + mountPoint;
     return stepWithStateTests(
-        {.title = Message::tr("Create the dataset %1 on %2", {dataset, node.text()}),
+        {.title = Message::tr("Create the dataset %1 on %2", {dataset, node.name.text()}),
          .copies = CopyEffects::none()},
-        {{node, commandLine({u"zfs"_s, u"create"_s, u"-p"_s, dataset})}},
-        {{node, commandLine({u"zfs"_s, u"list"_s, dataset}),
-          Message::tr("%1 does not report the change yet", {node.text()})}});
+        {{node.name, commandLine(create << dataset)}},
+        {{node.name, commandLine({u"zfs"_s, u"list"_s, dataset}),
+          Message::tr("%1 does not report the change yet", {node.name.text()})}});
 }
 } // namespace
 
@@ -176,6 +237,10 @@ void checkNewPools(const NewNode &node, StageReport &report)
     const MissingPools missing = missingPools(node);
     for (const QString &pool : missing.importable)
         checkImport(node, pool, report);
+    for (const QString &dataset : pairedDatasets(node)) {
+        if (!missing.importable.contains(dataset.section(u'/', 0, 0)))
+            checkDatasetProperties(node, dataset, report);
+    }
     if (missing.lost.size() > 1)
         report.block("setup.replace.pools",
                      Message::tr("%1 lacks several pools: %2. Create them there under Disks > ZFS, "
@@ -199,8 +264,9 @@ void planNewPools(const NewNode &node, ActionPlan &plan)
             withUnusedDiskCheck(node.name, disk, createPoolStep(node.name, pool, disk.device)));
     }
     for (const QString &dataset : missingDatasets(node)) {
-        if (dataset.contains(u'/'))
-            plan.steps.push_back(createDatasetStep(node.name, dataset));
+        // The datasets of an imported pool are known only to the next plan.
+        if (dataset.contains(u'/') && !missing.importable.contains(dataset.section(u'/', 0, 0)))
+            plan.steps.push_back(createDatasetStep(node, dataset));
     }
 }
 } // namespace Core

@@ -22,6 +22,7 @@ struct WipedPair : Pair {
         fact(pve2, "pmxcfs-online", "1");
         fact(pve2, "replicas", QByteArray("{}\nnow 1798332228 +0000\n").toBase64().constData());
         fact(pve2, "zpool-guid", "tank 22").fact(pve2, "zpool-used", "tank 1000000");
+        fact(pve2, "dataset-properties", "tank off /tank\ntank/data off /tank/data");
         fact(pve2, "shared-file", "ab12 660 /etc/corosync/qdevice/net/nssdb/key4.db");
         fact(pve1, "link-mtu", "vmbr0 1500").fact(pve2, "link-mtu", "vmbr0 1500\ncross 9000");
     }
@@ -38,6 +39,7 @@ struct WipedPair : Pair {
     WipedPair &withPool()
     {
         fact(pve1, "zpool", "tank ONLINE").fact(pve1, "dataset", "tank");
+        fact(pve1, "dataset-properties", "tank off /tank");
         return *this;
     }
 };
@@ -91,6 +93,59 @@ private slots:
     {
         const Pair pair = WipedPair().withPool().edit("storages", "pool tank", "pool tank/data");
         QCOMPARE(commands(replacementOf(pair)), "pve1# zfs create -p tank/data\n");
+    }
+
+    void aStorageGetsTheEncryptionAndMountPointOfTheSurvivor_data()
+    {
+        QTest::addColumn<QByteArray>("survivor"); // the properties of tank/data
+        QTest::addColumn<QByteArray>("replacement"); // those of its datasets
+        QTest::addColumn<QByteArray>("outcome"); // a blocker, or a command
+        const auto row = [](const char *name, const char *survivor, const char *replacement,
+                            const char *outcome) {
+            QTest::newRow(name) << QByteArray(survivor) << QByteArray(replacement)
+                                << QByteArray(outcome);
+        };
+        const char *plainPool = "tank off /tank";
+        const char *encrypted = "tank/data aes-256-gcm /tank/data";
+        row("no pool", encrypted, "", "setup.replace.encryption");
+        row("plain pool", encrypted, plainPool, "setup.replace.encryption");
+        row("plain dataset", encrypted, "tank aes-256-gcm /tank\ntank/data off /tank/data",
+            "setup.replace.encryption");
+        row("encrypted pool", encrypted, "tank aes-256-gcm /tank", "zfs create -p tank/data");
+        row("encrypted dataset", encrypted, "tank off /tank\ntank/data aes-128-ccm /tank/data",
+            "pvecm add");
+        row("own mount point", "tank/data off /srv/my guests", plainPool,
+            "zfs create -p -o 'mountpoint=/srv/my guests' tank/data");
+        row("pool mounted elsewhere", "tank/data off /tank/data", "tank off /mnt",
+            "zfs create -p -o 'mountpoint=/tank/data' tank/data");
+        row("other mount point", "tank/data off /srv", "tank off /tank\ntank/data off /tank/data",
+            "setup.replace.mountpoint");
+        row("survivor not read", "", plainPool, "setup.replace.properties");
+    }
+
+    void aStorageGetsTheEncryptionAndMountPointOfTheSurvivor()
+    {
+        QFETCH(const QByteArray, survivor);
+        QFETCH(const QByteArray, replacement);
+        QFETCH(const QByteArray, outcome);
+        Pair pair = WipedPair().withNewDisk().edit("storages", "pool tank", "pool tank/data");
+        pair.fact(pve2, "dataset-properties", survivor.constData());
+        pair.fact(pve1, "dataset-properties", replacement.constData());
+        if (!replacement.isEmpty())
+            pair.fact(pve1, "zpool", "tank ONLINE")
+                .fact(pve1, "dataset",
+                      replacement.contains("tank/data") ? "tank\ntank/data" : "tank");
+        const ActionPlan plan = replacementOf(pair);
+        QCOMPARE(findings(plan), outcome.startsWith("setup.") ? outcome : "");
+        QVERIFY2(plan.blocked() || commands(plan).contains(outcome), commands(plan).constData());
+    }
+
+    void anImportedPoolIsSurveyedBeforeItGetsADataset()
+    {
+        const Pair pair = WipedPair()
+                              .fact(pve1, "zpool-importable", "tank 11")
+                              .edit("storages", "pool tank", "pool tank/data");
+        QCOMPARE(commands(replacementOf(pair)), "pve1# zpool import -f -d /dev/disk/by-id 11\n");
     }
 
     void theNodeIsHeldBeforeItJoinsAndTheSurvivorKeepsItsVotes()
