@@ -26,7 +26,27 @@ Message nextStepForPool(PoolState state, const QList<Argument> &poolAndNode)
     if (state == PoolState::DiskErrors)
         return Message::tr("Check or replace the disk, then run “zpool clear %1” on %2",
                            poolAndNode);
+    if (state == PoolState::Full || state == PoolState::NearlyFull)
+        return Message::tr("Run “zfs list -r -o space %1” on %2 to see what uses the space. Delete "
+                           "snapshots, backups or saved copies that you no longer need",
+                           poolAndNode);
+    if (state == PoolState::Unavailable)
+        return Message::tr("Run “zpool status %1” on %2, reconnect the missing disks, then run "
+                           "“zpool clear %1”",
+                           poolAndNode);
     return Message::tr("Run “zpool status %1” on %2", poolAndNode);
+}
+
+bool wouldHaGuestsRestart(const NodeName &lost, const QList<Prediction> &failures)
+{
+    const Prediction *loss
+        = firstWith(failures, &Prediction::failures, QList{Failure{FailureKind::Hang, lost}});
+    const auto restarts = [](const GuestFate &guest) {
+        return guest.fate == Fate::Restarts || guest.fate == Fate::RestartsOnOldData;
+    };
+    return loss && std::ranges::any_of(loss->guests, restarts)
+        && !firstWith(loss->guests, &GuestFate::fate, Fate::StaysDown)
+        && !firstWith(loss->guests, &GuestFate::fate, Fate::Unknown);
 }
 
 QString smartctlOperands(const QString &disk)
@@ -100,6 +120,31 @@ Problems poolProblems(QList<PoolStatus> pools)
         }
     }
     return problems;
+}
+
+void adviseFailoverFromLostPools(Problems &problems, const QList<Prediction> &failures)
+{
+    for (Problem &problem : problems) {
+        const auto isBlockedByPool = [&problem](const Problem &other) {
+            return other.kind == ProblemKind::GuestBlocked
+                && other.evidence.contains(problem.evidence.value(0));
+        };
+        const auto isBadPoolOfPeer = [&problem](const Problem &other) {
+            return other.kind == ProblemKind::Pool && other.state == VerdictState::Bad
+                && other.node != problem.node;
+        };
+        if (problem.specificCode != "pool.unavailable"_L1
+            || std::ranges::none_of(std::as_const(problems), isBlockedByPool)
+            || std::ranges::any_of(std::as_const(problems), isBadPoolOfPeer)
+            || !wouldHaGuestsRestart(problem.node, failures))
+            continue;
+        // A shutdown hangs on the pool, and after a fence the node returns to keep its guests.
+        problem.nextStep = Message::tr("%1. If the pool does not recover, cut the power of %2, on "
+                                       "site or from its BMC's own page. "
+                                       "Its HA guests then restart on the other node, without the "
+                                       "writes since their last replication",
+                                       {MessageList{problem.nextStep}, problem.node.text()});
+    }
 }
 
 bool needsDiskReplacement(const ZfsPoolReport &report)

@@ -127,6 +127,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     countGuestsOfLostNodes(problems, m_guests, snapshot);
     addResourceDependencies(problems, m_guests, snapshot);
     addDefaultFixes(problems);
+    adviseFailoverFromLostPools(problems, m_failures);
     offerPromotions(problems, m_replication, snapshot);
     guardAdviceOnReplicas(problems, snapshot);
     if (std::ranges::count(m_replication, VerdictState::Ok, &ReplicationView::state)

@@ -238,6 +238,13 @@ bool isPoolDown(const Storage &storage, const Machine &node)
     return !pool || !acceptsIo(*pool);
 }
 
+bool isPoolFull(const Storage &storage, const Machine &node)
+{
+    const ZfsPools *pools = freshFact(node, node.zfsPools);
+    const ZfsPool *pool = pools ? firstWith(*pools, &ZfsPool::name, poolOf(storage)) : nullptr;
+    return pool && stateOfPool(*pool) == PoolState::Full;
+}
+
 bool hasDamagedVolume(int guest, const Storage &storage, const Machine &node)
 {
     const ZfsPoolReports *reports = freshFact(node, node.zfsReports);

@@ -51,6 +51,7 @@ QString poolOf(const Storage &storage); // empty unless the storage is a local Z
 QList<PoolStatus> poolsOf(const ClusterSnapshot &snapshot);
 // Whether the node reports that no guest can start from the storage's pool.
 bool isPoolDown(const Storage &storage, const Machine &node);
+bool isPoolFull(const Storage &storage, const Machine &node);
 // Whether that pool has permanent errors in one of the guest's volumes.
 bool hasDamagedVolume(int guest, const Storage &storage, const Machine &node);
 

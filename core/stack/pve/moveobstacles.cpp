@@ -6,6 +6,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/guestfit.h"
 #include "core/model/prediction/hardwarefit.h"
@@ -128,6 +129,26 @@ Message localVolumeObstacle(const CheckedMove &move, const GuestDisk &disk, cons
     return {};
 }
 
+// A replicated or stopped volume is sent as a snapshot, which needs space on both nodes.
+void checkPoolsOfVolume(const CheckedMove &move, const GuestDisk &disk, const Storage &storage)
+{
+    const bool needsSnapshot
+        = move.mode != MoveMode::Live || replicationJobTo(disk.guest, move.target.name, move.files);
+    const QString pool = poolOf(storage);
+    if (isPoolDown(storage, move.source))
+        return move.blockFor(
+            "migrate.pool",
+            Message::tr("pool %1 is not available on %2", {pool, move.source.name.text()}),
+            move.source.zfsPools.evidence);
+    for (const Machine *node : {&move.source, &move.target}) {
+        if (isPoolFull(storage, *node) && (needsSnapshot || node == &move.target))
+            move.blockFor("migrate.pool",
+                          Message::tr("pool %1 is full on %2. Free some space first",
+                                      {pool, node->name.text()}),
+                          node->zfsPools.evidence);
+    }
+}
+
 void checkMovedVolume(const CheckedMove &move, const GuestDisk &disk)
 {
     const EvidenceRef line = evidenceAtLine(move.source.guestStorage, disk.line);
@@ -143,6 +164,7 @@ void checkMovedVolume(const CheckedMove &move, const GuestDisk &disk)
             Message::tr("storage %1 is not defined in storage.cfg", {disk.storage}), line);
     move.blockFor("migrate.storage", storageObstacle(move, disk, *storage), line);
     move.blockFor("migrate.local", localVolumeObstacle(move, disk, *storage), line);
+    checkPoolsOfVolume(move, disk, *storage);
 }
 
 QStringList unmovableDevicesOf(const CheckedMove &move)
