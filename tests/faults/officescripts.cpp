@@ -191,8 +191,46 @@ Lab::Answer OfficeScripts::restoreServices()
     return testResult(list.empty() || Office::editSharedFile(m_host, "binome-stopped-guests", {}));
 }
 
+Lab::Answer OfficeScripts::switchFailback(bool pauses)
+{
+    if (!m_host.memory().corosync.quorate)
+        return testResult(false);
+    Office::SharedFiles &shared = m_host.shared();
+    const std::string setBalancer = "pvesh set /cluster/options --crs ha=static,ha-auto-rebalance=";
+    if (!pauses) {
+        for (const std::string &sid : Lab::splitAt(shared.pauses["binome/paused-failback"], '\n')) {
+            if (!sid.empty())
+                type("ha-manager set " + sid + " --delete failback");
+        }
+        if (shared.pauses.contains("binome/paused-balancer"))
+            type(setBalancer + '1');
+        shared.pauses.clear();
+        return {};
+    }
+    for (const auto &[guest, node] : shared.preferredNodes) {
+        if (shared.withoutFailback.contains(guest))
+            continue;
+        shared.pauses["binome/paused-failback"] += m_host.guest(guest).sid() + '\n';
+        type("ha-manager set " + m_host.guest(guest).sid() + " --failback 0");
+    }
+    if (shared.balancer != true)
+        return {};
+    shared.pauses["binome/paused-balancer"] = "crs:ha-auto-rebalance\n";
+    return type(setBalancer + '0');
+}
+
 OfficeScripts::Outcome OfficeScripts::runClusterScript(const Script &script)
 {
+    if (script.has(u"failingBack"))
+        return switchFailback(script.at(1) == "pause");
+    if (script.has(u"/etc/pve/ha/manager_status")) {
+        const Office::ManagerStatus &manager = m_host.shared().manager;
+        const int node = m_host.world().nodeNamed(script.at(1))->id;
+        if (!script.has(u"online"))
+            return testResult(manager.nodes.at(node) == Office::HaNodeState::Maintenance);
+        return testResult(manager.nodes.at(node) == Office::HaNodeState::Online
+                          || manager.maintenanceRequests.contains(node));
+    }
     if (script.has(u"start_corosync")) {
         if (m_host.memory().shuttingDown)
             return Lab::Answer{.exit = 75};

@@ -35,6 +35,7 @@ private:
     Outcome runDrillScript(const Script &script);
     Outcome runUpdateScript(const Script &script);
     Lab::Answer restoreServices();
+    Lab::Answer switchFailback(bool pauses);
     std::string packageSurvey();
     std::string takeoverEvidence(const Script &script);
     std::string textOf(const std::string &path);

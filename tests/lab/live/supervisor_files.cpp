@@ -55,7 +55,8 @@ void Supervisor::followEdits()
 
 void Supervisor::followOfficeEdits(Office::Host host)
 {
-    std::vector<std::string> paths{"corosync.conf", "binome-stopped-guests"};
+    std::vector<std::string> paths{"corosync.conf", "binome-stopped-guests",
+                                   "binome/paused-failback", "binome/paused-balancer"};
     for (const auto &[id, guest] : host.shared().guests) {
         for (const Node &node : host.world().nodes)
             paths.push_back(Office::guestFilePath(guest, node.name));

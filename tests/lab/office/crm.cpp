@@ -3,6 +3,7 @@
 #include "office/crm.h"
 
 #include "office/corosync.h"
+#include "office/placement.h"
 #include "render/text.h"
 
 #include <algorithm>
@@ -31,6 +32,7 @@ public:
             followResources();
         for (const CrmCommand &command : std::exchange(m_files.commands, {}))
             obey(command);
+        balanceLoad(m_host);
         if (m_status.arming == Arming::Armed || !disarm()) {
             while (advanceServices()) { }
         }
@@ -233,7 +235,7 @@ private:
         }
         const int other = World::peerOf(service.node);
         const bool moves = isOnline(other)
-            && (started == false || !isOnline(service.node) || service.maintenanceNode == other);
+            && (started == false || !isOnline(service.node) || failsBack(m_files, guest));
         const int next = moves ? other : service.node;
         if (service.maintenanceNode == next && isOnline(next))
             service.maintenanceNode = 0;

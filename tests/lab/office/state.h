@@ -154,6 +154,9 @@ struct SharedFiles {
     std::map<int, GuestConfig> guests;
     std::map<int, ReplicationJob> jobs; // by guest
     std::map<int, HaRequest> resources; // by guest
+    std::map<int, int> preferredNodes; // by guest; each is a node affinity rule
+    std::set<int> withoutFailback;
+    std::optional<bool> balancer; // ha-auto-rebalance
     std::vector<CrmCommand> commands;
     ManagerStatus manager;
     std::map<int, LrmStatus> lrms;
@@ -162,6 +165,7 @@ struct SharedFiles {
     ShutdownPolicy policy = ShutdownPolicy::Conditional;
     std::string corosyncConf;
     std::optional<std::string> stoppedGuests; // Binôme's list during a cluster stop
+    std::map<std::string, std::string> pauses; // Binôme's records of them, by path
 };
 
 struct HaDaemon {
@@ -173,6 +177,7 @@ struct HaDaemon {
 struct Crm : HaDaemon {
     bool isMaster = false;
     std::map<int, Time> lastOnline;
+    int unbalancedRounds = 0;
 };
 
 struct Lrm : HaDaemon {

@@ -83,6 +83,10 @@ constexpr OfficeEvent officeEvents[]{
     {"guest-start-fails ID NODE",
      [](const Invocation &call) { call.host.local().failingStarts.insert(call.guest(1)); }},
     {"guest-stop ID", [](const Invocation &call) { killGuest(call.host, call.guest(1)); }},
+    {"ha-prefer ID NODE",
+     [](const Invocation &call) {
+         call.host.state().shared.preferredNodes[call.guest(1)] = call.node(2);
+     }},
     {"original-destroy ID", destroyOriginal},
     {"pool-full NODE", [](const Invocation &call) { call.host.local().pool.full = true; }},
     {"pool-suspend NODE", [](const Invocation &call) { call.host.local().pool.suspended = true; }},

@@ -148,8 +148,22 @@ Answer migrationPreconditions(Host host, const GuestConfig &guest)
                      host.peer().name().c_str(), disks.c_str(), runs));
 }
 
+Answer setClusterOptions(const Invocation &call)
+{
+    const std::string start = "ha=static,ha-auto-rebalance=";
+    const std::string crs = call.option("--crs");
+    if (!has({start + '0', start + '1'}, crs))
+        return call.notSimulated();
+    if (!call.host.memory().corosync.quorate)
+        return failed(noQuorumError);
+    call.host.shared().balancer = crs.ends_with('1');
+    return {};
+}
+
 Answer apiTool(const Invocation &call)
 {
+    if (call.at(1) == "set" && call.at(2) == "/cluster/options")
+        return setClusterOptions(call);
     const Host host = call.host;
     const std::string node = "/nodes/" + host.name();
     if (call.at(1) == "create" && call.at(2) == node + "/stopall")

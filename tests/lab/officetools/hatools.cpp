@@ -62,6 +62,16 @@ Answer requestHaState(const Invocation &call, int guest)
     return call.notSimulated();
 }
 
+Answer setFailback(const Invocation &call, int guest)
+{
+    std::set<int> &guests = call.host.shared().withoutFailback;
+    if (call.option("--failback") == "0")
+        guests.insert(guest);
+    else
+        guests.erase(guest);
+    return {};
+}
+
 Answer haManager(const Invocation &call)
 {
     SharedFiles &shared = call.host.shared();
@@ -81,8 +91,12 @@ Answer haManager(const Invocation &call)
                           : "no such resource '" + call.at(2) + "'");
     if (verb == "remove") {
         shared.resources.erase(guest);
+        shared.preferredNodes.erase(guest);
+        shared.withoutFailback.erase(guest);
         return {};
     }
+    if (verb == "set" && (call.has("--failback") || call.option("--delete") == "failback"))
+        return setFailback(call, guest);
     const auto service = shared.manager.services.find(guest);
     if (service != shared.manager.services.end() && service->second.state == HaState::Error
         && !call.has("disabled"))

@@ -138,9 +138,17 @@ Files haFiles(Host host)
                               word(shared.policy))}};
     std::string &resources = files["ha/resources.cfg"];
     for (const auto &[guest, request] : shared.resources)
-        resources
-            += stringPrintf("%s: %d\n\tstate %s\n\n", host.guest(guest).isContainer ? "ct" : "vm",
-                            guest, word(request));
+        resources += stringPrintf(
+            "%s: %d\n%s\tstate %s\n\n", host.guest(guest).isContainer ? "ct" : "vm", guest,
+            shared.withoutFailback.contains(guest) ? "\tfailback 0\n" : "", word(request));
+    for (const auto &[guest, node] : shared.preferredNodes)
+        files["ha/rules.cfg"]
+            += stringPrintf("node-affinity: home-%d\n\tnodes node%d\n\tresources %s\n\n", guest,
+                            node, host.guest(guest).sid().c_str());
+    if (shared.balancer)
+        files["datacenter.cfg"]
+            += stringPrintf("crs: ha=static,ha-auto-rebalance=%d\n", *shared.balancer ? 1 : 0);
+    files.insert(shared.pauses.begin(), shared.pauses.end());
     for (const auto &[node, lrm] : shared.lrms)
         files[stringPrintf("nodes/node%d/lrm_status", node)]
             = stringPrintf(R"({"timestamp":%lld,"state":"%s","mode":"%s","results":{}})",
@@ -216,6 +224,10 @@ bool editSharedFile(Host host, const std::string &path, const std::optional<std:
     SharedFiles &shared = host.shared();
     if (path == "binome-stopped-guests")
         shared.stoppedGuests = text;
+    else if (path.starts_with("binome/paused-") && text)
+        shared.pauses[path] = *text;
+    else if (path.starts_with("binome/paused-"))
+        shared.pauses.erase(path);
     else if (text && path == "corosync.conf")
         shared.corosyncConf = *text;
     for (auto &[id, guest] : shared.guests) {
