@@ -73,11 +73,13 @@ save() {
 # is_saved VOLUME TIME GUID
 is_saved() { has_guid "$(copy_of "$1" "$2")" "$3"; }
 
-# discard COPY...: also destroys their snapshot on the volume, if no replication has.
+# discard COPY...: also destroys the clone that was advised for reading each, and their snapshot on the volume, if no
+# replication has. ZFS refuses while that clone is in use, or if there is another.
 discard() {
   for copy; do
     case $copy in */binome-saved/[0-9]*-*) ;; *) echo "$copy is not a saved copy" >&2; exit 1 ;; esac
     has_volume "$copy" || continue
+    [ "$(value origin "$copy-read" 2>/dev/null)" != "$copy@binome-saved" ] || zfs destroy "$copy-read" || exit
     name=${copy##*/}
     volume=${copy%/*/*}/${name#*-}
     ! has_guid "$volume" "$(value guid "$copy@binome-saved" 2>/dev/null)" || zfs destroy "$volume@binome-saved" || exit

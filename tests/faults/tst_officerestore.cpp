@@ -76,6 +76,11 @@ private slots:
 
         const Problem saved = office.problem(u"data.savedWrites:200@node1"_s);
         QVERIFY(logText(saved.nextStep).contains(u"zfs mount rpool/data/binome-saved/"));
+        // A crashed file system needs a writable device to replay its journal.
+        const QString reading = logText(office.problem(u"data.savedWrites:101@node1"_s).nextStep);
+        const QRegularExpression clone(
+            uR"(zfs clone (rpool/data/binome-saved/\S+)@binome-saved (\1-read).*/dev/zvol/\2)"_s);
+        QVERIFY2(reading.contains(clone), qPrintable(reading));
         const ActionPlan discard
             = office.cluster.plan({.kind = VerbKind::DiscardWrites, .vmid = 200});
         QCOMPARE(discard.confirmation.expected, u"200"_s);

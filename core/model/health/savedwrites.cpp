@@ -101,8 +101,10 @@ Message savedWritesReadingAdvice(const SavedWrites &saved)
         ? Message::tr("To read the files, run “zfs mount %2” on %1. Discard the copy when you no "
                       "longer need it",
                       place)
-        : Message::tr("To read the disk, mount a partition of /dev/zvol/%2 read-only on %1. "
-                      "Discard the copy when you no longer need it",
+        // The file system has crashed, and replays its journal only on a writable device.
+        : Message::tr("To read the disk, run “zfs clone %2@binome-saved %2-read” on %1, and mount "
+                      "a partition of /dev/zvol/%2-read. Once it is unmounted, Discard destroys "
+                      "the clone with the copy",
                       place);
 }
 
