@@ -8213,6 +8213,7 @@
     </message>
     <message>
         <source>The state of DRBD before the stop is unknown. If the replication was interrupted, a guest may start on the copy that lacks its latest writes</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>L’état de DRBD avant l’arrêt est inconnu. Si la réplication était interrompue, une VM peut démarrer sur la copie à laquelle manquent ses dernières écritures</translation>
     </message>
     <message>
@@ -20702,6 +20703,7 @@
     </message>
     <message>
         <source>HA will migrate %1 back to %2 (%3), which erases the newer writes even while replication is paused. To keep them, disable failback first</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La HA ramènera %1 sur %2 (%3), ce qui efface les écritures récentes même si la réplication est suspendue. Pour les conserver, désactivez d’abord le failback</translation>
     </message>
     <message>
@@ -22998,6 +23000,7 @@
     </message>
     <message>
         <source>To read the disk, mount a partition of /dev/zvol/%2 read-only on %1. Discard the copy when you no longer need it</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Pour lire le disque, montez une partition de /dev/zvol/%2 en lecture seule sur %1. Supprimez la copie quand elle ne vous sert plus</translation>
     </message>
     <message>
@@ -23569,6 +23572,98 @@
     <message>
         <source>Finish the replacement of %1</source>
         <translation>Terminez le remplacement de %1</translation>
+    </message>
+    <message>
+        <source>%1. Without the old disks, %2</source>
+        <translation>%1. Sans les anciens disques, %2</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected. Its latest writes were only on the lost disk of %2</source>
+        <translation>%1 est déconnectée. Ses dernières écritures n’étaient que sur le disque perdu de %2</translation>
+    </message>
+    <message>
+        <source>Run “zfs list -r -o space %1” on %2 to see what uses the space. Delete snapshots, backups or saved copies that you no longer need</source>
+        <translation>Lancez « zfs list -r -o space %1 » sur %2 pour voir ce qui occupe l’espace. Supprimez les instantanés, sauvegardes ou copies conservées dont vous n’avez plus besoin</translation>
+    </message>
+    <message>
+        <source>Run “zpool status %1” on %2, reconnect the missing disks, then run “zpool clear %1”</source>
+        <translation>Lancez « zpool status %1 » sur %2, rebranchez les disques manquants, puis lancez « zpool clear %1 »</translation>
+    </message>
+    <message>
+        <source>%1. If the pool does not recover, cut the power of %2, on site or from its BMC&apos;s own page. Its HA guests then restart on the other node, without the writes since their last replication</source>
+        <translation>%1. Si le pool ne revient pas, coupez l’alimentation de %2, sur place ou depuis la page de son BMC. Ses VM en HA redémarrent alors sur l’autre nœud, sans les écritures faites depuis leur dernière réplication</translation>
+    </message>
+    <message>
+        <source>Failback is paused</source>
+        <translation>Le failback est suspendu</translation>
+    </message>
+    <message>
+        <source>To read the disk, run “zfs clone %2@binome-saved %2-read” on %1, and mount a partition of /dev/zvol/%2-read. Once it is unmounted, Discard destroys the clone with the copy</source>
+        <translation>Pour lire le disque, lancez « zfs clone %2@binome-saved %2-read » sur %1, et montez une partition de /dev/zvol/%2-read. Une fois le clone démonté, Supprimer le détruit avec la copie</translation>
+    </message>
+    <message>
+        <source>%2 has not reported the encryption and the mount point of %1. Check “zfs list” there.</source>
+        <translation>%2 n’a pas indiqué le chiffrement ni le point de montage de %1. Vérifiez « zfs list » sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted on %3, but %2 would store its replicas in clear. Create it on %2 with encryption, and load its key.</source>
+        <translation>%1 est chiffré sur %3, mais %2 stockerait ses répliques en clair. Créez-le sur %2 avec chiffrement, et chargez sa clé.</translation>
+    </message>
+    <message>
+        <source>%1 is mounted elsewhere on %2 than on %3, so containers could not start there. Run “%4” on %2.</source>
+        <translation>%1 n’est pas monté au même endroit sur %2 et sur %3 : les conteneurs ne pourraient pas y démarrer. Lancez « %4 » sur %2.</translation>
+    </message>
+    <message>
+        <source>It was paused for the return of a node. Until it is resumed, HA moves no guest back to its preferred node, and does not balance the load</source>
+        <translation>Il a été suspendu pour le retour d’un nœud. Tant qu’il n’est pas repris, la HA ne ramène aucune VM sur son nœud préféré et n’équilibre pas la charge</translation>
+    </message>
+    <message>
+        <source>Restore redundancy with %1 to resume it</source>
+        <translation>Rétablissez la redondance avec %1 pour le reprendre</translation>
+    </message>
+    <message>
+        <source>pool %1 is full on %2. Free some space first</source>
+        <translation>le pool %1 est plein sur %2. Libérez d’abord de l’espace</translation>
+    </message>
+    <message>
+        <source>HA will migrate %1 back to %2 (%3), which erases the newer writes even while its job is paused. To keep them, use Pause replication first</source>
+        <translation>La HA ramènera %1 sur %2 (%3), ce qui efface les écritures plus récentes même si sa tâche est suspendue. Pour les garder, utilisez d’abord Suspendre la réplication</translation>
+    </message>
+    <message>
+        <source>HA&apos;s load balancer may migrate %1 to %2, which erases the newer writes even while its job is paused. To keep them, use Pause replication first</source>
+        <translation>L’équilibreur de charge de la HA peut migrer %1 vers %2, ce qui efface les écritures plus récentes même si sa tâche est suspendue. Pour les garder, utilisez d’abord Suspendre la réplication</translation>
+    </message>
+    <message>
+        <source>A clone that was made to read them, whose name ends in “-read”, is destroyed too</source>
+        <translation>Un clone créé pour les lire, dont le nom finit par « -read », est détruit aussi</translation>
+    </message>
+    <message>
+        <source>Several disks of %1 have errors: %3. Compare their SMART status. Then run “zpool clear %1 DISK” on %2 for each disk that stays for now</source>
+        <translation>Plusieurs disques de %1 ont des erreurs : %3. Comparez leur état SMART. Lancez ensuite « zpool clear %1 DISK » sur %2 pour chaque disque qui reste en place</translation>
+    </message>
+    <message>
+        <source>%1 is %2, with %3 read, %4 write and %5 checksum errors</source>
+        <translation>%1 est %2, avec %3 erreurs de lecture, %4 d’écriture et %5 de somme de contrôle</translation>
+    </message>
+    <message>
+        <source>The state of DRBD before the stop is unknown. Keep this action running while the nodes boot, so that it can keep the guests off an older copy</source>
+        <translation>L’état de DRBD avant l’arrêt est inconnu. Laissez cette action tourner pendant le démarrage des nœuds, pour qu’elle puisse tenir les VM à l’écart d’une copie plus ancienne</translation>
+    </message>
+    <message>
+        <source>%1 does not connect, and has its latest writes on %2. The copy on %3 was marked Outdated, so that no guest starts on it</source>
+        <translation>%1 ne se connecte pas, et ses dernières écritures sont sur %2. La copie de %3 a été marquée Outdated, pour qu’aucune VM n’y démarre</translation>
+    </message>
+    <message>
+        <source>the nodes have not both reported DRBD</source>
+        <translation>les nœuds n’ont pas tous deux indiqué l’état de DRBD</translation>
+    </message>
+    <message>
+        <source>guests can start on the older copy of %1 on %2</source>
+        <translation>des VM peuvent démarrer sur la copie plus ancienne de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Compare the copies while the nodes boot</source>
+        <translation>Comparer les copies pendant le démarrage des nœuds</translation>
     </message>
 </context>
 <context>

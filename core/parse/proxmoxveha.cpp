@@ -85,6 +85,20 @@ PveShutdownPolicy shutdownPolicyOf(QByteArrayView line)
     return PveShutdownPolicy::Conditional;
 }
 
+// The balancer does nothing in the scheduler's basic mode.
+bool balancesLoad(QByteArrayView crsLine)
+{
+    const QStringList options = QString::fromUtf8(crsLine).section(u':', 1).trimmed().split(u',');
+    const auto hasAnyOf = [&options](const char *key, std::initializer_list<const char *> values) {
+        return std::ranges::any_of(values, [&](const char *value) {
+            return options.contains(QLatin1StringView(key) + u'=' + QLatin1StringView(value),
+                                    Qt::CaseInsensitive);
+        });
+    };
+    return hasAnyOf("ha", {"static", "dynamic"})
+        && hasAnyOf("ha-auto-rebalance", {"1", "on", "yes", "true"});
+}
+
 // Returns nullopt if the file is damaged, which must not hide the state of the manager.
 std::optional<PveLrm> lrmStatusOf(QByteArrayView file, QByteArrayView json, qint64 now)
 {
@@ -113,6 +127,8 @@ struct HaProbeOutput {
     QByteArrayView manager;
     QByteArray configuration;
     QByteArrayView datacenter;
+    QByteArrayView scheduler;
+    bool isFailbackPaused = false;
     QList<PveLrm> lrms;
     QStringList stoppedUnits;
     QList<ServiceName> awaitingClusterStart;
@@ -143,6 +159,10 @@ HaProbeOutput splitHaProbeOutput(QByteArrayView text)
             output.configuration.append(cursor.rest()).append('\n');
         else if (file == QByteArrayView("datacenter.cfg") && cursor.rest().startsWith("ha:"))
             output.datacenter = cursor.rest();
+        else if (file == QByteArrayView("datacenter.cfg") && cursor.rest().startsWith("crs:"))
+            output.scheduler = cursor.rest();
+        else if (file.startsWith("binome/paused-"))
+            output.isFailbackPaused = true;
         else if (file == QByteArrayView("binome-stopped-guests"))
             output.awaitingClusterStart << ServiceName(QString::fromUtf8(cursor.rest()));
         else if (const std::optional<PveLrm> lrm = lrmStatusOf(file, cursor.rest(), output.now))
@@ -174,6 +194,8 @@ PveHaStatus completedHaStatus(PveHaStatus status, const HaProbeOutput &output)
     status.shutdownPolicy = shutdownPolicyOf(output.datacenter);
     status.stoppedUnits = output.stoppedUnits;
     status.awaitingClusterStart = output.awaitingClusterStart;
+    status.balancesLoad = balancesLoad(output.scheduler);
+    status.isFailbackPaused = output.isFailbackPaused;
     const bool isStale
         = !status.at.isValid() || output.now - status.at.toSecsSinceEpoch() > maxHaStatusAge;
     status.idle

@@ -4,10 +4,11 @@
 #
 # Usage: pve-failback.sh pause|resume
 #
-# Turns HA's failback off, and on again for the groups and resources that had it. The record in /etc/pve is written
-# first, so that any workstation can resume after an interruption. Both modes verify their result and can be repeated.
+# Turns HA's failback and load balancer off, and on again where they were on. The records in /etc/pve are written first,
+# so that any workstation can resume after an interruption. Both modes verify their result and can be repeated.
 cd "$BINOME_ROOT"/etc/pve && [ -e .members ] || exit
 record=binome/paused-failback
+balancer_record=binome/paused-balancer # apart, because a release that cannot resume the balancer deletes the other
 sections() { cat ha/groups.cfg ha/resources.cfg ha/rules.cfg 2>/dev/null; }
 
 # A resource also inherits the node affinity of those that another rule keeps it with.
@@ -21,6 +22,18 @@ failingBack() {
       if (prefers) for (item in ruled) if (!(item in stays)) print item
     }' | sort
 }
+
+crs() { sed -n 's/^crs:[[:space:]]*//p' datacenter.cfg 2>/dev/null; }
+balances() { crs | grep -qiE '(^|,)ha-auto-rebalance=(1|on|yes|true)(,|$)'; }
+set_balancer() { pvesh set /cluster/options --crs "$(crs | sed "s/ha-auto-rebalance=[^,]*/ha-auto-rebalance=$1/")"; }
+
+if [ "$1" = pause ] && balances; then
+  mkdir -p binome && echo crs:ha-auto-rebalance >$balancer_record && set_balancer 0 && ! balances || exit
+elif [ "$1" = resume ] && [ -e $balancer_record ]; then
+  # An administrator may have removed the setting meanwhile.
+  case $(crs) in *ha-auto-rebalance=*) set_balancer 1 && balances || exit ;; esac
+  rm $balancer_record || exit
+fi
 
 if [ "$1" = pause ]; then
   items=$(failingBack)

@@ -17,7 +17,7 @@ if [ -L "$u:pve-cluster.service" ]; then
 fi
 set -- .members
 for f in ha/manager_status ha/resources.cfg ha/groups.cfg ha/rules.cfg nodes/*/lrm_status \
- datacenter.cfg binome-stopped-guests; do
+ datacenter.cfg binome-stopped-guests binome/paused-*; do
  [ -e "$f" ] && set -- "$@" "$f"
 done
-exec grep -H -E '^([{[:blank:]]|"cluster"|(ha|vm|ct|group|[a-z]+-affinity):)' -- "$@"
+exec grep -H -E '^([{[:blank:]]|"cluster"|(ha|crs|vm|ct|group|[a-z]+-affinity):)' -- "$@"

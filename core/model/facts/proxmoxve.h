@@ -139,6 +139,8 @@ struct PveHaStatus {
     PveShutdownPolicy shutdownPolicy = PveShutdownPolicy::Conditional;
     QStringList stoppedUnits; // HA daemons that are not running on the queried node
     QList<ServiceName> awaitingClusterStart; // listed by a whole-cluster stop that has not finished
+    bool balancesLoad = false; // the manager migrates guests to a node with less load
+    bool isFailbackPaused = false; // by Binôme; includes the load balancer
     friend bool operator==(const PveHaStatus &, const PveHaStatus &) = default;
 };
 

@@ -2,8 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/joinhold.h"
 
+#include "core/action/steps/guestplan.h"
 #include "core/action/steps/testedstep.h"
 #include "core/base/nodescript.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
+#include "core/model/health/jobs.h"
+#include "core/model/health/newerwrites.h"
+#include "core/model/health/problemtypes.h"
+#include "core/stack/pve/haservices.h"
+
+#include <algorithm>
 
 namespace Core
 {
@@ -37,7 +46,8 @@ Step pauseFailbackStep(const NodeName &by, const NodeName &joining)
         {.title = Message::tr("Pause failback, so that HA moves no guest to %1", {joining.text()}),
          .copies = CopyEffects::none(),
          .preview
-         = u"ha-manager set RESOURCE --failback 0; ha-manager groupset GROUP --nofailback 1"_s,
+         = u"ha-manager set RESOURCE --failback 0; ha-manager groupset GROUP --nofailback 1; "
+           "pvesh set /cluster/options --crs …,ha-auto-rebalance=0"_s,
          .leftOnCancel = Message::tr("Failback stays paused")},
         by, u"pause"_s);
 }
@@ -64,13 +74,44 @@ Step maintenanceAfterJoinStep(const NodeName &by, const NodeName &joining)
     return step;
 }
 
-Step resumeFailbackStep(const NodeName &by)
+Step resumeFailbackStep(const NodeName &by, const CopyEffects &copies)
 {
+    const QString preview = u"ha-manager set RESOURCE --delete failback; "
+                            "ha-manager groupset GROUP --delete nofailback; "
+                            "pvesh set /cluster/options --crs …,ha-auto-rebalance=1"_s;
     return switchFailbackStep(
-        {.title = Message::tr("Resume failback"),
-         .copies = CopyEffects::none(),
-         .preview
-         = u"ha-manager set RESOURCE --delete failback; ha-manager groupset GROUP --delete nofailback"_s},
-        by, u"resume"_s);
+        {.title = Message::tr("Resume failback"), .copies = copies, .preview = preview}, by,
+        u"resume"_s);
+}
+
+bool isFailbackPaused(const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    return status && status->isFailbackPaused;
+}
+
+Problems pausedFailbackProblems(const ClusterSnapshot &snapshot)
+{
+    const auto resumesIt = [](const Job &job) {
+        return job.intent.kind == JobKind::Restore || job.intent.kind == JobKind::Setup;
+    };
+    if (!isFailbackPaused(snapshot) || std::ranges::any_of(jobsOf(snapshot), resumesIt)
+        || !newerWritesOf(snapshot).isEmpty())
+        return {};
+    // The record does not name the node that was returning.
+    const NodeName node = std::ranges::min(nodesOf(snapshot), {}, [&](const NodeName &name) {
+        return std::tuple(isQuorateMemberNode(name, snapshot), !isInHaMaintenance(name, snapshot),
+                          guestsOn(name, snapshot).size());
+    });
+    Problem problem = makeProblem(
+        u"pve.failbackPaused"_s, {},
+        Message::tr(
+            "It was paused for the return of a node. Until it is resumed, HA moves no guest "
+            "back to its preferred node, and does not balance the load"),
+        machineOf(snapshot, peerOf(snapshot, node)).pveHa.evidence);
+    problem.title.args.clear();
+    problem.node = node;
+    problem.nextStep = Message::tr("Restore redundancy with %1 to resume it", {node.text()});
+    return {problem};
 }
 } // namespace Core

@@ -17,6 +17,26 @@ bool bringsNodeBack(const Step &step, const NodeName &node)
 {
     return step.info.copies.all().contains(CopyEffect{CopyEffectKind::Returns, node});
 }
+
+// Empty unless HA may migrate the guest to `node` by itself, and that node has the newer writes.
+Message automaticMoveWarning(const FailedOverGuest &writes, const NodeName &node,
+                             const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    const HaService *service = serviceOf(writes.job.guest, snapshot);
+    if (!status || !service || writes.oldNode != node)
+        return {};
+    if (const PveHaRule *rule = findFailbackRule(service->name, node, writes.owner, *status))
+        return Message::tr("HA will migrate %1 back to %2 (%3), which erases the newer writes even "
+                           "while its job is paused. To keep them, use Pause replication first",
+                           {writes.guestName, node.text(), rule->name});
+    if (!status->balancesLoad || findBanningRule(service->name, node, *status))
+        return {};
+    return Message::tr(
+        "HA's load balancer may migrate %1 to %2, which erases the newer writes even "
+        "while its job is paused. To keep them, use Pause replication first",
+        {writes.guestName, node.text()});
+}
 } // namespace
 
 void expectNewerWrites(ActionPlan &plan, int guest)
@@ -86,26 +106,24 @@ void declareMovesOfShutdown(ActionPlan &plan, const Verb &verb, const ClusterSna
     copies = copies + copyEffectsOfMoves(guests, peerOf(snapshot, verb.node), snapshot);
 }
 
+QList<int> guestsThatHaMayMoveTo(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    QList<int> guests;
+    for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
+        if (!automaticMoveWarning(writes, node, snapshot).isEmpty())
+            guests << writes.job.guest;
+    }
+    return guests;
+}
+
 CopyEffects copyEffectsOfFailback(ActionPlan &plan, const NodeName &node,
                                   const ClusterSnapshot &snapshot)
 {
-    const PveHaStatus *status = currentHaStatus(snapshot);
-    QList<int> guests;
     for (const FailedOverGuest &writes : newerWritesOf(snapshot)) {
-        const HaService *service = serviceOf(writes.job.guest, snapshot);
-        const PveHaRule *rule = status && service && writes.oldNode == node
-            ? findFailbackRule(service->name, node, writes.owner, *status)
-            : nullptr;
-        if (!rule)
-            continue;
-        guests << writes.job.guest;
-        warn(plan, "data.failback",
-             Message::tr("HA will migrate %1 back to %2 (%3), which erases the newer writes even "
-                         "while replication is paused. To keep them, disable failback first",
-                         {writes.guestName, node.text(), rule->name}),
-             "rule 13");
+        if (const Message move = automaticMoveWarning(writes, node, snapshot); !move.isEmpty())
+            warn(plan, "data.failback", move, "rule 13");
     }
-    return CopyEffects::replicates(guests);
+    return CopyEffects::replicates(guestsThatHaMayMoveTo(node, snapshot));
 }
 
 void declareFailback(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)

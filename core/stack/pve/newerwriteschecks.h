@@ -13,7 +13,9 @@ CopyEffects copyEffectsOfMoves(const QList<int> &guests, const NodeName &target,
                                const ClusterSnapshot &snapshot);
 // Adds those of the HA shutdown policy "migrate" to a plan that reboots or shuts down a node.
 void declareMovesOfShutdown(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot);
-// The migrations by which HA would erase newer writes on the node. Adds the way to prevent them.
+// Those with newer writes on the node, which failback or the load balancer may move there.
+QList<int> guestsThatHaMayMoveTo(const NodeName &node, const ClusterSnapshot &snapshot);
+// The effects of these migrations. Adds the way to prevent them.
 CopyEffects copyEffectsOfFailback(ActionPlan &plan, const NodeName &node,
                                   const ClusterSnapshot &snapshot);
 // Adds them to the steps that bring the node back.

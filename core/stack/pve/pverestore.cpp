@@ -75,12 +75,13 @@ void requireJobStates(PlanDraft &draft, const NodeName &peer)
                     Message::tr("%1 has not reported its replication jobs", {peer.text()}));
 }
 
-// Without a rule or a group, HA moves no guest to a node that joins. A maintenance would evict the
-// guests that the node already runs.
+// Without a rule, a group or the balancer, HA moves no guest to a node that joins. A maintenance
+// would evict the guests that the node already runs.
 bool needsHoldFromFailback(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const PveHaStatus *status = currentHaStatus(snapshot);
-    return status && !status->idle && !status->disarmed && !status->rules.isEmpty()
+    return status && !status->idle && !status->disarmed
+        && (!status->rules.isEmpty() || status->balancesLoad || status->isFailbackPaused)
         && guestsOn(node, snapshot).isEmpty();
 }
 
@@ -166,11 +167,23 @@ bool isOnlineForHa(const NodeName &node, const ClusterSnapshot &snapshot)
         || entry->state == PveNodeState::Maintenance;
 }
 
+// HA may then move any of its guests to either node.
+Step resumeFailbackWithoutHoldStep(const NodeName &by, const ClusterSnapshot &snapshot)
+{
+    QList<int> guests;
+    for (const GuestReplication &job : replicationJobsOf(snapshot)) {
+        if (serviceOf(job.guest, snapshot))
+            guests << job.guest;
+    }
+    return resumeFailbackStep(by, CopyEffects::replicates(guests));
+}
+
 void addReplicaCopy(PlanDraft &draft)
 {
     const NodeName node = draft.verb.node;
     const NodeName peer = peerOf(draft.snapshot, node);
-    if (needsHoldFromFailback(node, draft.snapshot)) {
+    const bool isHeld = needsHoldFromFailback(node, draft.snapshot);
+    if (isHeld) {
         if (!isOnlineForHa(node, draft.snapshot) || !isInHaMaintenance(node, draft.snapshot))
             draft.add(maintenanceAfterJoinStep(peer, node));
         draft.add(resumeFailbackStep(peer));
@@ -189,11 +202,24 @@ void addReplicaCopy(PlanDraft &draft)
     }
     if (const GuestJobs jobs = jobsOfRestoration(node, draft.snapshot); !jobs.isEmpty())
         draft.add(replicateAllStep(node, jobs, draft.snapshot));
+    if (!isHeld && isFailbackPaused(draft.snapshot))
+        draft.add(resumeFailbackWithoutHoldStep(peer, draft.snapshot));
 }
 
-bool areJobsCurrent(const NodeName &node, const ClusterSnapshot &snapshot)
+bool isRestored(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return checkJobsCurrent(node, snapshot).has_value();
+    return checkJobsCurrent(node, snapshot)
+        && !(isFailbackPaused(snapshot) && isInHaMaintenance(node, snapshot));
+}
+
+ActionPlan planFailbackResumption(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const char *title = QT_TRANSLATE_NOOP("Core", "Restore redundancy with %1");
+    NodeDraft draft{{verb, snapshot, nodePlan(verb, snapshot, title)}};
+    draft.requireOneClick();
+    draft.plan.changes.othersUnpredicted = true;
+    draft.add(resumeFailbackWithoutHoldStep(verb.node, snapshot));
+    return draft.finishPlan();
 }
 
 Expected<void> rejoinPve(Shell &shell, const NodeName &node)
@@ -248,10 +274,11 @@ ActionPlan planPveRestoration(const Verb &verb, const ClusterSnapshot &snapshot)
                                .fitnessPreview = u"ha-manager status; pvesr status"_s,
                                .admissionPreview
                                = u"ha-manager crm-command node-maintenance disable NODE"_s},
-        .replicas = ReplicaRestoration{.isComplete = areJobsCurrent,
-                                       .addPause = addReplicationPause,
-                                       .addCopy = addReplicaCopy}};
+        .replicas = ReplicaRestoration{
+            .isComplete = isRestored, .addPause = addReplicationPause, .addCopy = addReplicaCopy}};
     ActionPlan plan = planRestoration(stack, verb, snapshot);
+    if (hasNothingToRestore(plan) && isFailbackPaused(snapshot))
+        return planFailbackResumption(verb, snapshot);
     if (!plan.blocked() && !needsHoldFromFailback(verb.node, snapshot)
         && !isInHaMaintenance(verb.node, snapshot))
         declareFailback(plan, verb.node, snapshot);
@@ -269,7 +296,8 @@ ActionPlan planReplicationPause(const Verb &verb, const ClusterSnapshot &snapsho
     draft.plan.touches = {peer};
     checkNode(draft.plan, peer, snapshot);
     addReplicationPause(draft);
-    declareFailback(draft.plan, verb.node, snapshot);
+    if (!guestsThatHaMayMoveTo(verb.node, snapshot).isEmpty())
+        draft.add(pauseFailbackStep(peer, verb.node));
     if (draft.plan.steps.empty())
         draft.block(
             "replicate.nothing",
@@ -308,6 +336,9 @@ ActionPlan planWritesDiscard(const Verb &verb, const ClusterSnapshot &snapshot)
         "discard.loss",
         Message::tr("The writes that only these datasets on %1 hold will be lost for good: %2",
                     {saved.node.text(), saved.datasets().join(u", ")}));
+    draft.note("discard.clone",
+               Message::tr("A clone that was made to read them, whose name ends in “-read”, is "
+                           "destroyed too"));
     draft.requireTypedName(guest, /*reason=*/true);
     draft.plan.needs = UserRole::Administrator;
     draft.add(discardWritesStep(saved));

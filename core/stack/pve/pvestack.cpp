@@ -14,6 +14,7 @@
 #include "core/stack/pve/guestfailures.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/joinhold.h"
 #include "core/stack/pve/pveeffects.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/pveprobes.h"
@@ -355,7 +356,7 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
 Problems PveStack::checks(const ClusterSnapshot &snapshot) const
 {
     return haFaultProblems(snapshot) + haFailureProblems(snapshot) + leftoverStopProblems(snapshot)
-        + CorosyncStack::checks(snapshot);
+        + pausedFailbackProblems(snapshot) + CorosyncStack::checks(snapshot);
 }
 
 bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const

@@ -190,6 +190,31 @@ private slots:
         QCOMPARE(nodes.read(pve1, "/etc/pve/binome/paused-failback"), "");
     }
 
+    void theBalancerIsResumedWithItsOtherSettings()
+    {
+        FolderNodes nodes;
+        const QByteArray options
+            = "crs: ha=dynamic,ha-auto-rebalance=1,ha-auto-rebalance-threshold=10\nkeyboard: fr\n";
+        nodes.write(pve1, "/etc/pve/.members", {});
+        nodes.write(pve1, "/etc/pve/datacenter.cfg", options);
+        const Step pause = pauseFailbackStep(pve1, pve2);
+        nodes.tool("pvesh", {});
+        QVERIFY(nodes.outcomeOf(pause) != "done");
+
+        nodes.tool("pvesh", R"(sed -i "s/^crs:.*/crs: $4/" "$ROOT"/etc/pve/datacenter.cfg)");
+        QCOMPARE(nodes.outcomeOf(pause), "done");
+        QCOMPARE(nodes.outcomeOf(pause), "done");
+        const QByteArray paused = QByteArray(options).replace("rebalance=1", "rebalance=0");
+        QCOMPARE(nodes.read(pve1, "/etc/pve/datacenter.cfg"), paused);
+        QCOMPARE(nodes.outcomeOf(resumeFailbackStep(pve1)), "done");
+        QCOMPARE(nodes.read(pve1, "/etc/pve/datacenter.cfg"), options);
+
+        nodes.write(pve1, "/etc/pve/datacenter.cfg", paused); // by the administrator
+        QCOMPARE(nodes.outcomeOf(pause), "done");
+        QCOMPARE(nodes.outcomeOf(resumeFailbackStep(pve1)), "done");
+        QCOMPARE(nodes.read(pve1, "/etc/pve/datacenter.cfg"), paused);
+    }
+
     void maintenanceIsRequestedOnlyForAnOnlineNode()
     {
         ActionPlan plan;
