@@ -33,6 +33,19 @@ void loseNodeWithPower(ClusterSnapshot &s, int id, PowerState power)
         disconnectDrbd(s, minor, DrbdConnection::WFConnection, DrbdConnection::WFConnection);
 }
 
+// Neither copy has written without the other.
+void stopBothCleanly(ClusterSnapshot &s)
+{
+    for (const int id : {1, 2})
+        loseNodeWithPower(s, id, PowerState::Off);
+    for (const int id : {1, 2}) {
+        for (const int minor : {1, 2}) {
+            drbd(s, id, minor).role = Role::Secondary;
+            drbd(s, id, minor).counters.outOfSync = Bytes();
+        }
+    }
+}
+
 ClusterSnapshot healthyHaCluster()
 {
     ClusterSnapshot s = drbdCluster();
@@ -164,9 +177,10 @@ void TstLastNode::aHungLastNodeIsResetButNotPoweredOff()
     loseNodeWithPower(s, 1, PowerState::Off);
     loseNodeWithPower(s, 2, PowerState::On);
     drbd(s, 1, 1).disk = DiskState::Outdated; // node1 left the cluster first
-    const ActionPlan plan = power(VerbKind::PowerReset, s);
+    ActionPlan plan = power(VerbKind::PowerReset, s);
     QVERIFY2(requiresAdminConfirmation(plan, u"node2"_s), dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Error, "copy.only"));
+    plan = withSafeguards(plan, s); // the copies were apart
     QVERIFY(has(power(VerbKind::PowerOff, s), Severity::Blocker, "copy.only"));
     FakeShell shell(s);
     QVERIFY(runPlan(plan, shell).done());
@@ -329,10 +343,9 @@ void TstLastNode::stoppingBothNamesTheGuestsThatRestart()
 void TstLastNode::aColdStartIsPlannedWithoutHaServices()
 {
     ClusterSnapshot s = healthyHaCluster();
-    for (const int id : {1, 2}) {
+    for (const int id : {1, 2})
         s.machines[node(id)].ha.value->services.clear();
-        loseNodeWithPower(s, id, PowerState::Off);
-    }
+    stopBothCleanly(s);
     s.machines[node(1)].configuration.value->haGuests.clear();
     s = applied(s, QList<Patch>());
     const ActionPlan plan = planBothNodes(verb(VerbKind::ColdStart, 1), s);
@@ -350,10 +363,11 @@ void TstLastNode::bothNodesJoinTheFenceDomainExplicitly()
         s.machines[node(id)].fenceDomain.value->members.clear();
         s.machines[node(id)].fenceDomain.error
             = Error{ErrorKind::CommandFailed, message("no domain"), {}};
-        loseNodeWithPower(s, id, PowerState::Off);
     }
+    stopBothCleanly(s);
     FakeShell shell(s);
-    static_cast<void>(runPlan(planBothNodes(verb(VerbKind::ColdStart, 1), s), shell));
+    static_cast<void>(
+        runPlan(withSafeguards(planBothNodes(verb(VerbKind::ColdStart, 1), s), s), shell));
     QCOMPARE(shell.sent,
              QStringList({u"node1# fence_tool join -w 60"_s, u"node2# fence_tool join -w 60"_s}));
 }
