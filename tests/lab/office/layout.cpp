@@ -106,7 +106,7 @@ void beginGuest(Host host, const GuestConfig &guest)
     const std::time_t last = host.wall() / period * period;
     host.local().jobs[guest.id]
         = {.lastSync = last, .lastTry = last, .lastNode = host.id(), .duration = 3s};
-    for (const std::string &volume : guest.volumes()) {
+    for (const std::string &volume : guest.replicatedVolumes()) {
         takeSnapshot(host, volume, snapshotName(guest.id, last)).created = last;
         sendVolume(host, volume);
     }

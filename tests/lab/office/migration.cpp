@@ -21,6 +21,7 @@ struct GuestMove {
     bool isReplicated = host.shared().jobs.contains(guest);
     int peerBoot = host.peer().machine().boots;
     Time began = host.now();
+    bool hasTarget = false; // the incoming process has been started
 
     void log(const std::string &text) const { host.logTask(task, host.timestamp() + " " + text); }
 
@@ -56,10 +57,15 @@ struct GuestMove {
     {
         if (host.memory().cancelledMigrations.contains(guest)
             || host.peer().machine().boots != peerBoot
-            || (isLive && !host.memory().guests.contains(guest)))
+            || (isLive && !host.memory().guests.contains(guest))
+            || (hasTarget && !host.peer().memory().guests.contains(guest)))
             return "online migrate failure - aborting";
         if (!host.memory().corosync.quorate || !host.peer().memory().corosync.quorate)
             return noQuorumError;
+        for (const std::string &volume : host.guest(guest).volumes()) {
+            if (!host.local().pool.volumes.contains(volume))
+                return "zfs error: cannot open 'rpool/data/" + volume + "': dataset does not exist";
+        }
         return transferError(host);
     }
 
@@ -95,12 +101,8 @@ struct GuestMove {
         if (isReplicated)
             return replicate(host, guest, next);
         Time copying{0};
-        for (const std::string &volume : config.volumes()) {
-            if (!host.local().pool.volumes.contains(volume))
-                return abort("zfs error: cannot open 'rpool/data/" + volume
-                             + "': dataset does not exist");
+        for (const std::string &volume : config.volumes())
             copying += transferTime(host, volume);
-        }
         host.after(copying, [next] { next({}); });
     }
 
@@ -127,7 +129,9 @@ struct GuestMove {
             });
         log(stringPrintf("starting online/live migration on unix:/run/qemu-server/%d.migrate",
                          guest));
-        copyMemory(0);
+        GuestMove started = *this;
+        started.hasTarget = true;
+        started.copyMemory(0);
     }
 
     void copyMemory(int sentMiB) const
@@ -153,7 +157,7 @@ struct GuestMove {
         GuestConfig &config = host.guest(guest);
         for (const std::string &volume : config.volumes()) {
             target.local().pool.volumes[volume] = host.local().pool.volumes.at(volume);
-            if (!isReplicated)
+            if (!isReplicated || !has(config.replicatedVolumes(), volume))
                 host.local().pool.volumes.erase(volume);
         }
         if (isReplicated) {

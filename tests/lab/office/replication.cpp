@@ -15,7 +15,7 @@ struct JobRun {
     Host host;
     int guest;
     Done done;
-    std::vector<std::string> volumes = host.guest(guest).volumes();
+    std::vector<std::string> volumes = host.guest(guest).replicatedVolumes();
     Time began = host.now();
     // At a high speed, two runs can begin within a second.
     std::time_t stamp = std::max(host.wall(), state().lastSync + 1);
@@ -91,6 +91,12 @@ struct JobRun {
 
     void receive(std::size_t index) const
     {
+        const auto hasSnapshot = [this](const std::string &name) {
+            const std::map<std::string, Volume> &local = host.local().pool.volumes;
+            return local.contains(name) && findSnapshot(local.at(name), snapshot);
+        };
+        if (!std::ranges::all_of(volumes, hasSnapshot))
+            return end("zfs error: snapshot '" + snapshot + "' does not exist");
         if (const std::string error = transferError(host); !error.empty()) {
             log(error);
             for (const std::string &volume : volumes)

@@ -23,7 +23,7 @@ bool isReplicationDue(Host host, int guest, const ReplicationJob &job)
 
 void removeReplicationJob(Host host, int guest)
 {
-    for (const std::string &volume : host.guest(guest).volumes()) {
+    for (const std::string &volume : host.guest(guest).replicatedVolumes()) {
         host.peer().local().pool.volumes.erase(volume);
         if (host.local().pool.volumes.contains(volume))
             host.local().pool.volumes.at(volume).snapshots.clear();

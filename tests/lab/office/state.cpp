@@ -64,6 +64,14 @@ std::vector<std::string> GuestConfig::volumes() const
     return names;
 }
 
+std::vector<std::string> GuestConfig::replicatedVolumes() const
+{
+    std::vector<std::string> names = volumes();
+    for (const std::size_t disk : unreplicatedDisks)
+        std::erase(names, volumes().at(disk));
+    return names;
+}
+
 bool State::runsOn(int guest, int id) const
 {
     const auto process = node(id).memory.guests.find(guest);
@@ -87,7 +95,7 @@ bool State::isReplicated(int guest) const
         || job->second.lastSync == 0 || job->second.failures > 0)
         return false;
     const Pool &target = node(World::peerOf(config.node)).pool;
-    return std::ranges::all_of(config.volumes(), [&target](const std::string &name) {
+    return std::ranges::all_of(config.replicatedVolumes(), [&target](const std::string &name) {
         return target.volumes.contains(name);
     });
 }

@@ -45,6 +45,8 @@ struct Pool {
     std::optional<std::map<std::string, Volume>> saved; // below rpool/data/binome-saved
 };
 
+inline constexpr auto userSnapshot = "before";
+
 struct GuestConfig {
     int id = 0;
     std::string name;
@@ -57,10 +59,13 @@ struct GuestConfig {
     bool hasBindMount = false;
     bool hasOptionalDevice = false;
     std::string lock;
+    std::set<std::size_t> unreplicatedDisks; // replicate=0
+    bool hasSnapshot = false; // a user's, named userSnapshot
 
     std::string sid() const; // "vm:100"
     std::string label() const; // "VM 100"
     std::vector<std::string> volumes() const;
+    std::vector<std::string> replicatedVolumes() const;
 };
 
 // A line of replication.cfg. The target is the other node than `source`.

@@ -32,6 +32,70 @@ void addGuestDisk(const Invocation &call)
     createVolumes(call.host, guest);
 }
 
+void addUnreplicatedDisk(const Invocation &call)
+{
+    GuestConfig &guest = call.host.guest(call.guest(1));
+    if (guest.lock.empty())
+        guest.unreplicatedDisks.insert(guest.disksGiB.size());
+    addGuestDisk(call);
+}
+
+bool canChangeVolumes(Host host, const GuestConfig &guest)
+{
+    return host.machine().running() && host.canWrite() && !host.local().pool.suspended
+        && guest.lock.empty() && !host.memory().migrationLocks.contains(guest.id)
+        && std::ranges::all_of(guest.volumes(), [host](const std::string &name) {
+               return host.local().pool.volumes.contains(name);
+           });
+}
+
+void takeUserSnapshot(const Invocation &call)
+{
+    GuestConfig &guest = call.host.guest(call.guest(1));
+    if (guest.hasSnapshot || !canChangeVolumes(call.host, guest))
+        return;
+    guest.hasSnapshot = true;
+    for (const std::string &volume : guest.volumes())
+        takeSnapshot(call.host, volume, userSnapshot);
+}
+
+// ZFS rolls back only to the newest snapshot, so Proxmox VE first destroys the replication's later
+// ones, and afterwards schedules the job. Source: snapshot_rollback in AbstractConfig.pm.
+void rollBack(const Invocation &call)
+{
+    const Host host = call.host;
+    const GuestConfig &guest = host.guest(call.guest(1));
+    const auto isAtSnapshot = [host](const std::string &name) {
+        const std::vector<Snapshot> &snapshots = host.local().pool.volumes.at(name).snapshots;
+        const auto last = std::find_if(snapshots.rbegin(), snapshots.rend(), [](const auto &one) {
+            return !one.name.starts_with("__replicate_");
+        });
+        return last != snapshots.rend() && last->name == userSnapshot;
+    };
+    if (!canChangeVolumes(host, guest) || !std::ranges::all_of(guest.volumes(), isAtSnapshot))
+        return;
+    const bool wasRunning = host.memory().guests.contains(guest.id);
+    killGuest(host, guest.id);
+    for (const std::string &name : guest.volumes()) {
+        Volume &volume = host.local().pool.volumes.at(name);
+        while (volume.snapshots.back().name != userSnapshot)
+            volume.snapshots.pop_back();
+        host.state().acknowledged[name] = volume.writes = volume.snapshots.back().writes;
+    }
+    if (host.local().jobs.contains(guest.id))
+        host.local().jobs.at(guest.id).lastTry = 0;
+    if (wasRunning)
+        startGuest(host, guest.id, [](const std::string &) {});
+}
+
+void recreatePool(const Invocation &call)
+{
+    while (!call.host.memory().guests.empty())
+        killGuest(call.host, call.host.memory().guests.begin()->first);
+    Pool &pool = call.host.local().pool;
+    pool = {.sizeGiB = pool.sizeGiB};
+}
+
 void destroyReplica(const Invocation &call)
 {
     if (call.host.peer().memory().guests.contains(call.guest(1))) // the volumes are busy
@@ -80,6 +144,11 @@ constexpr OfficeEvent officeEvents[]{
      [](const Invocation &call) { call.host.local().pool.mirror = Mirror::Degraded; }},
     {"disk-replace NODE rpool", [](const Invocation &call) { beginResilver(call.host); }},
     {"guest-add-disk ID", addGuestDisk},
+    {"guest-add-unreplicated-disk ID", addUnreplicatedDisk},
+    {"guest-replicate-disks ID",
+     [](const Invocation &call) { call.host.guest(call.guest(1)).unreplicatedDisks.clear(); }},
+    {"guest-rollback ID", rollBack},
+    {"guest-snapshot ID", takeUserSnapshot},
     {"guest-start-fails ID NODE",
      [](const Invocation &call) { call.host.local().failingStarts.insert(call.guest(1)); }},
     {"guest-stop ID", [](const Invocation &call) { killGuest(call.host, call.guest(1)); }},
@@ -89,6 +158,7 @@ constexpr OfficeEvent officeEvents[]{
      }},
     {"original-destroy ID", destroyOriginal},
     {"pool-full NODE", [](const Invocation &call) { call.host.local().pool.full = true; }},
+    {"pool-recreate NODE", recreatePool},
     {"pool-suspend NODE", [](const Invocation &call) { call.host.local().pool.suspended = true; }},
     {"replica-destroy ID", destroyReplica},
     {"replication-snapshots-destroy ID", destroyReplicationSnapshots},

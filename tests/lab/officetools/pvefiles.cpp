@@ -9,6 +9,11 @@ namespace Lab::Office
 {
 namespace
 {
+const char *replicationOption(const GuestConfig &guest, std::size_t disk)
+{
+    return guest.unreplicatedDisks.contains(disk) ? "replicate=0," : "";
+}
+
 std::string vmSettings(const GuestConfig &guest)
 {
     std::string text = stringPrintf(
@@ -17,8 +22,8 @@ std::string vmSettings(const GuestConfig &guest)
         guest.name.c_str(), guest.id % 100);
     const std::vector<std::string> volumes = guest.volumes();
     for (std::size_t disk = 0; disk < volumes.size(); ++disk)
-        text += stringPrintf("scsi%zu: local-zfs:%s,size=%dG\n", disk, volumes[disk].c_str(),
-                             guest.disksGiB[disk]);
+        text += stringPrintf("scsi%zu: local-zfs:%s,%ssize=%dG\n", disk, volumes[disk].c_str(),
+                             replicationOption(guest, disk), guest.disksGiB[disk]);
     return text;
 }
 
@@ -31,8 +36,9 @@ std::string containerSettings(const GuestConfig &guest)
                        "veth\nostype: debian\nrootfs: local-zfs:%s,size=%dG\n",
                        guest.name.c_str(), guest.id % 100, volumes[0].c_str(), guest.disksGiB[0]);
     for (std::size_t disk = 1; disk < volumes.size(); ++disk)
-        text += stringPrintf("mp%zu: local-zfs:%s,mp=/srv/%zu,size=%dG\n", disk,
-                             volumes[disk].c_str(), disk, guest.disksGiB[disk]);
+        text += stringPrintf("mp%zu: local-zfs:%s,mp=/srv/%zu,%ssize=%dG\n", disk,
+                             volumes[disk].c_str(), disk, replicationOption(guest, disk),
+                             guest.disksGiB[disk]);
     if (guest.hasBindMount)
         text += "mp0: /srv/media,mp=/media,replicate=0\n";
     if (guest.hasOptionalDevice)
@@ -124,7 +130,11 @@ Files guestFiles(Host host)
                             guest.onboot ? 1 : 0);
         if (!guest.lock.empty())
             text += "lock: " + guest.lock + "\n";
-        text += guest.isContainer ? containerSettings(guest) : vmSettings(guest);
+        const std::string settings
+            = guest.isContainer ? containerSettings(guest) : vmSettings(guest);
+        text += settings;
+        if (guest.hasSnapshot)
+            text += stringPrintf("parent: %s\n\n[%s]\n", userSnapshot, userSnapshot) + settings;
     }
     return files;
 }
