@@ -8,6 +8,14 @@
 
 namespace Core
 {
+namespace
+{
+bool isAnsweringQuorumServer(const Machine &machine)
+{
+    return machine.kind == MachineKind::QuorumServer && isMachineReachable(machine);
+}
+} // namespace
+
 bool isQuorumForced(const Machine &node)
 {
     const CorosyncQuorum *quorum = freshFact(node, node.corosync);
@@ -54,6 +62,9 @@ std::optional<Problem> forcedQuorumProblem(const ClusterSnapshot &snapshot)
             ? Message::tr("Power on %2 only when it can reach %1, then restore the votes on %1",
                           names)
             : Message::tr("Power on %2 only when it can reach %1", names),
+        // Alone and without the quorum server's vote, the node would lose its quorum again.
+        .remedy
+        = firstOf(snapshot.machines, isAnsweringQuorumServer) ? Remedy::RestoreVotes : Remedy::None,
         .node = node->name};
 }
 } // namespace Core

@@ -40,7 +40,7 @@ constexpr ProblemType allProblemTypes[] = {
     {.code = "replication.diverging", .kind = Kind::Diverging},
     {.code = "guest.failed", .kind = Kind::GuestFailed},
     {.code = "node.recovering", .kind = Kind::GuestsStarting},
-    {.code = "quorum.forced", .kind = Kind::QuorumForced, .remedy = Remedy::RestoreVotes},
+    {.code = "quorum.forced", .kind = Kind::QuorumForced},
     {.code = "node.silent", .kind = Kind::NodeSilent, .delay = clusterNoticesWithin},
     {.code = "node.lost", .kind = Kind::NodeLost},
     {.code = "node.poweredOff", .kind = Kind::SwitchedOff},
