@@ -19635,6 +19635,7 @@
     </message>
     <message>
         <source>Start a guest of a failed node on the other one (Proxmox VE 4 to 9).</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Démarre sur l’autre nœud une VM d’un nœud en panne (Proxmox VE 4 à 9).</translation>
     </message>
     <message>
@@ -23294,6 +23295,7 @@
     </message>
     <message>
         <source>Do not delete the replica or its job. Copy the volume back with “zfs send”, or move the configuration file of the stopped guest to the node that has its disks</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Ne supprimez ni le réplica ni sa tâche. Recopiez le volume avec «&#xa0;zfs send&#xa0;», ou déplacez le fichier de configuration de la VM arrêtée vers le nœud qui détient ses disques</translation>
     </message>
     <message>
@@ -23583,11 +23585,11 @@
     </message>
     <message>
         <source>Run “zfs list -r -o space %1” on %2 to see what uses the space. Delete snapshots, backups or saved copies that you no longer need</source>
-        <translation>Lancez « zfs list -r -o space %1 » sur %2 pour voir ce qui occupe l’espace. Supprimez les instantanés, sauvegardes ou copies conservées dont vous n’avez plus besoin</translation>
+        <translation>Lancez «&#xa0;zfs list -r -o space %1&#xa0;» sur %2 pour voir ce qui occupe l’espace. Supprimez les instantanés, sauvegardes ou copies sauvegardées dont vous n’avez plus besoin</translation>
     </message>
     <message>
         <source>Run “zpool status %1” on %2, reconnect the missing disks, then run “zpool clear %1”</source>
-        <translation>Lancez « zpool status %1 » sur %2, rebranchez les disques manquants, puis lancez « zpool clear %1 »</translation>
+        <translation>Lancez «&#xa0;zpool status %1&#xa0;» sur %2, rebranchez les disques manquants, puis lancez «&#xa0;zpool clear %1&#xa0;»</translation>
     </message>
     <message>
         <source>%1. If the pool does not recover, cut the power of %2, on site or from its BMC&apos;s own page. Its HA guests then restart on the other node, without the writes since their last replication</source>
@@ -23599,19 +23601,19 @@
     </message>
     <message>
         <source>To read the disk, run “zfs clone %2@binome-saved %2-read” on %1, and mount a partition of /dev/zvol/%2-read. Once it is unmounted, Discard destroys the clone with the copy</source>
-        <translation>Pour lire le disque, lancez « zfs clone %2@binome-saved %2-read » sur %1, et montez une partition de /dev/zvol/%2-read. Une fois le clone démonté, Supprimer le détruit avec la copie</translation>
+        <translation>Pour lire le disque, lancez «&#xa0;zfs clone %2@binome-saved %2-read&#xa0;» sur %1, et montez une partition de /dev/zvol/%2-read. Une fois le clone démonté, Supprimer le détruit avec la copie</translation>
     </message>
     <message>
         <source>%2 has not reported the encryption and the mount point of %1. Check “zfs list” there.</source>
-        <translation>%2 n’a pas indiqué le chiffrement ni le point de montage de %1. Vérifiez « zfs list » sur ce nœud.</translation>
+        <translation>%2 n’a pas indiqué le chiffrement ni le point de montage de %1. Vérifiez «&#xa0;zfs list&#xa0;» sur ce nœud.</translation>
     </message>
     <message>
         <source>%1 is encrypted on %3, but %2 would store its replicas in clear. Create it on %2 with encryption, and load its key.</source>
-        <translation>%1 est chiffré sur %3, mais %2 stockerait ses répliques en clair. Créez-le sur %2 avec chiffrement, et chargez sa clé.</translation>
+        <translation>%1 est chiffré sur %3, mais %2 stockerait ses réplicas en clair. Créez-le sur %2 avec chiffrement, et chargez sa clé.</translation>
     </message>
     <message>
         <source>%1 is mounted elsewhere on %2 than on %3, so containers could not start there. Run “%4” on %2.</source>
-        <translation>%1 n’est pas monté au même endroit sur %2 et sur %3 : les conteneurs ne pourraient pas y démarrer. Lancez « %4 » sur %2.</translation>
+        <translation>%1 n’est pas monté au même endroit sur %2 et sur %3&#xa0;: les conteneurs ne pourraient pas y démarrer. Lancez «&#xa0;%4&#xa0;» sur %2.</translation>
     </message>
     <message>
         <source>It was paused for the return of a node. Until it is resumed, HA moves no guest back to its preferred node, and does not balance the load</source>
@@ -23635,11 +23637,11 @@
     </message>
     <message>
         <source>A clone that was made to read them, whose name ends in “-read”, is destroyed too</source>
-        <translation>Un clone créé pour les lire, dont le nom finit par « -read », est détruit aussi</translation>
+        <translation>Un clone créé pour les lire, dont le nom finit par «&#xa0;-read&#xa0;», est détruit aussi</translation>
     </message>
     <message>
         <source>Several disks of %1 have errors: %3. Compare their SMART status. Then run “zpool clear %1 DISK” on %2 for each disk that stays for now</source>
-        <translation>Plusieurs disques de %1 ont des erreurs : %3. Comparez leur état SMART. Lancez ensuite « zpool clear %1 DISK » sur %2 pour chaque disque qui reste en place</translation>
+        <translation>Plusieurs disques de %1 ont des erreurs&#xa0;: %3. Comparez leur état SMART. Lancez ensuite «&#xa0;zpool clear %1 DISK&#xa0;» sur %2 pour chaque disque qui reste en place</translation>
     </message>
     <message>
         <source>%1 is %2, with %3 read, %4 write and %5 checksum errors</source>
@@ -23664,6 +23666,66 @@
     <message>
         <source>Compare the copies while the nodes boot</source>
         <translation>Comparer les copies pendant le démarrage des nœuds</translation>
+    </message>
+    <message>
+        <source>%1. Take it over on %2 instead</source>
+        <translation>%1. Reprenez-la plutôt sur %2</translation>
+    </message>
+    <message>
+        <source>Start a guest on the other node, if its own has failed or lacks its disks (Proxmox VE 4 to 9).</source>
+        <translation>Démarre une VM sur l’autre nœud, si le sien est en panne ou n’a plus ses disques (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>Guest %1 has returned to its disks on %2</source>
+        <translation>La VM %1 est revenue à ses disques sur %2</translation>
+    </message>
+    <message>
+        <source>Replication is paused. Repair the cluster links of %1, then Restore redundancy saves its newer writes</source>
+        <translation>La réplication est suspendue. Réparez les liens de cluster de %1 ; Rétablir la redondance sauvegarde ensuite ses écritures plus récentes</translation>
+    </message>
+    <message>
+        <source>Pause replication before you reconnect %1</source>
+        <translation>Suspendez la réplication avant de reconnecter %1</translation>
+    </message>
+    <message>
+        <source>Only %1 has all of its disks with their latest remaining writes. Keep its job, and start it there with “binomectl guest CLUSTER take-over %2”</source>
+        <translation>Seul %1 a tous ses disques, avec leurs dernières écritures restantes. Conservez sa tâche, et démarrez-la sur ce nœud avec « binomectl guest CLUSTER take-over %2 »</translation>
+    </message>
+    <message>
+        <source>%3 lacks a disk of %2. Bring %1 back with Restore redundancy, and keep its disks</source>
+        <translation>Il manque à %3 un disque de %2. Ramenez %1 avec Rétablir la redondance, et conservez ses disques</translation>
+    </message>
+    <message>
+        <source>Do not delete the replica or its job. Take the stopped guest over on the node that has its disks, or copy the volume back with “zfs send”</source>
+        <translation>Ne supprimez ni le réplica ni sa tâche. Reprenez la VM arrêtée sur le nœud qui a ses disques, ou recopiez le volume avec « zfs send »</translation>
+    </message>
+    <message>
+        <source>%1 has lost a disk on %3, so it stays down and is not replicated. Afterwards, take it over on %2</source>
+        <translation>%1 a perdu un disque sur %3 : elle reste arrêtée et n’est pas répliquée. Reprenez-la ensuite sur %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot start on %3, so it returns to its disks on %2</source>
+        <translation>%1 ne peut pas démarrer sur %3 : elle revient à ses disques sur %2</translation>
+    </message>
+    <message>
+        <source>%1 has not run on %3, so its disks on %2 have all of its writes</source>
+        <translation>%1 n’a pas tourné sur %3 : ses disques sur %2 ont donc toutes ses écritures</translation>
+    </message>
+    <message>
+        <source>Its disks on %1 were last replicated on %2</source>
+        <translation>La dernière réplication de ses disques sur %1 date du %2</translation>
+    </message>
+    <message>
+        <source>%3 still has some disks of %1, with newer writes. Its replication stays paused until Restore redundancy has saved them</source>
+        <translation>%3 a encore des disques de %1, avec des écritures plus récentes. Sa réplication reste suspendue jusqu’à ce que Rétablir la redondance les ait sauvegardés</translation>
+    </message>
+    <message>
+        <source>the disks of %1 have changed</source>
+        <translation>les disques de %1 ont changé</translation>
+    </message>
+    <message>
+        <source>Move the configuration of %1 to %2, without starting it</source>
+        <translation>Déplacer la configuration de %1 vers %2, sans la démarrer</translation>
     </message>
 </context>
 <context>
@@ -30307,6 +30369,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Make %1 Primary…</source>
         <translation>Passer %1 en Primary…</translation>
+    </message>
+    <message>
+        <source>Take over…</source>
+        <translation>Reprendre…</translation>
     </message>
 </context>
 <context>

@@ -145,6 +145,7 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         Row{Remedy::Disconnect, VerbKind::Disconnect},
         Row{Remedy::Demote, VerbKind::Secondary},
         Row{Remedy::Promote, VerbKind::Primary},
+        Row{Remedy::TakeOver, VerbKind::TakeOverGuest},
     };
     constexpr std::array withoutVerb{Remedy::None, Remedy::RepairSplitBrain, Remedy::ResumeJob,
                                      Remedy::AbandonJob};

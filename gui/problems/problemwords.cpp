@@ -169,6 +169,8 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::Demote:
     case Core::Remedy::Promote:
         return copyRemedyText(problem);
+    case Core::Remedy::TakeOver:
+        return ProblemWords::tr("Take over…");
     case Core::Remedy::Unfreeze:
         return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:

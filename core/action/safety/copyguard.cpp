@@ -66,9 +66,9 @@ void applyProtection(const CopyEffects &effects, QList<VolumeCopies> &copies)
     }
 }
 
-QList<WriteLoss> lossesOfSteps(const ActionPlan &plan, const ClusterSnapshot &snapshot)
+QList<WriteLoss> lossesOfSteps(const ActionPlan &plan, QList<VolumeCopies> copies,
+                               const ClusterSnapshot &snapshot)
 {
-    QList<VolumeCopies> copies = copiesOf(snapshot);
     QList<WriteLoss> losses;
     CopyEffects checked = CopyEffects::none();
     for (const Step &step : plan.steps) {
@@ -134,12 +134,19 @@ bool isAvoidableStart(const WriteLoss &loss)
     return isOrderlyStart(loss) && loss.isCertain && loss.isReadable;
 }
 
-// A plan names a loss that several volumes of a guest share only once.
-void reportLoss(ActionPlan &plan, const WriteLoss &loss)
+Message avoidableStartText(const WriteLoss &loss, const QList<VolumeCopies> &copies)
 {
-    const Message text = isAvoidableStart(loss)
-        ? Message::tr("%1. Connect %2 first", {MessageList{lossText(loss)}, loss.volume})
-        : lossText(loss);
+    const VolumeCopies *volume = firstWith(copies, &VolumeCopies::volume, loss.volume);
+    return volume && volume->isAsynchronous
+        ? Message::tr("%1. Take it over on %2 instead",
+                      {MessageList{lossText(loss)}, loss.node.text()})
+        : Message::tr("%1. Connect %2 first", {MessageList{lossText(loss)}, loss.volume});
+}
+
+// A plan names a loss that several volumes of a guest share only once.
+void reportLoss(ActionPlan &plan, const WriteLoss &loss, const QList<VolumeCopies> &copies)
+{
+    const Message text = isAvoidableStart(loss) ? avoidableStartText(loss, copies) : lossText(loss);
     addFindingsOnce(plan,
                     {{.id = QString::fromLatin1(lossFindingId),
                       .severity = isAvoidableStart(loss) ? Severity::Blocker : Severity::Error,
@@ -156,11 +163,12 @@ void guardCopies(ActionPlan &plan, const ClusterSnapshot &snapshot)
     const auto affectsCopies = [](const Step &step) { return mayLoseWrites(step.info.copies); };
     if (plan.blocked() || losesWrites(plan) || std::ranges::none_of(plan.steps, affectsCopies))
         return;
-    const QList<WriteLoss> losses = lossesOfSteps(plan, snapshot);
+    const QList<VolumeCopies> copies = copiesOf(snapshot);
+    const QList<WriteLoss> losses = lossesOfSteps(plan, copies, snapshot);
     if (losses.isEmpty())
         return;
     for (const WriteLoss &loss : losses) {
-        reportLoss(plan, loss);
+        reportLoss(plan, loss, copies);
         for (Step &step : plan.steps)
             step.info.acceptedLosses.append({loss.volume, loss.node, loss.since});
         // Choosing the older copy overrides the cluster, unlike a fence or a repair.

@@ -163,10 +163,10 @@ QList<Form> guestForms()
                  QT_TRANSLATE_NOOP("Core", "Force a guest off, or reset it.")),
         verbForm(ResetGuest, "CLUSTER reset VMID",
                  QT_TRANSLATE_NOOP("Core", "Force a guest off, or reset it.")),
-        verbForm(
-            TakeOverGuest, "CLUSTER take-over VMID",
-            QT_TRANSLATE_NOOP(
-                "Core", "Start a guest of a failed node on the other one (Proxmox VE 4 to 9).")),
+        verbForm(TakeOverGuest, "CLUSTER take-over VMID",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "Start a guest on the other node, if its own has failed or "
+                                   "lacks its disks (Proxmox VE 4 to 9).")),
         verbForm(Replicate, "CLUSTER replicate VMID",
                  QT_TRANSLATE_NOOP("Core",
                                    "Run the replication job of a guest now (Proxmox VE 4 to 9).")),

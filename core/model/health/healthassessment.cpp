@@ -129,7 +129,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     addDefaultFixes(problems);
     adviseFailoverFromLostPools(problems, m_failures);
     offerPromotions(problems, m_replication, snapshot);
-    guardAdviceOnReplicas(problems, snapshot);
+    guardAdviceOnReplicas(problems, m_guests, snapshot);
     if (std::ranges::count(m_replication, VerdictState::Ok, &ReplicationView::state)
         < m_replication.size())
         guardAdvice(problems, m_guests, snapshot);

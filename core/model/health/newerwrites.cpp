@@ -5,6 +5,7 @@
 #include "core/base/command.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/membership.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/savedwrites.h"
 
@@ -138,6 +139,12 @@ bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot)
         });
 }
 
+bool isCutOff(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const Machine &machine = machineOf(snapshot, node);
+    return isMachineReachable(machine) && !isOutsideCluster(machine) && !reportsQuorum(machine);
+}
+
 Message newerWritesAdvice(const QList<FailedOverGuest> &all)
 {
     const QString oldNode = all.first().oldNode.text();
@@ -165,7 +172,8 @@ void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot)
             [&writes](const FailedOverGuest &other) { return other.oldNode != writes.oldNode; });
         const Message advice = newerWritesAdvice(ofNode);
         Problem atRisk = newerWritesProblem(writes, advice);
-        const bool isBack = isMachineReachable(machineOf(snapshot, writes.oldNode));
+        const bool isBack = isMachineReachable(machineOf(snapshot, writes.oldNode))
+            && !isCutOff(writes.oldNode, snapshot);
         atRisk.remedy
             = isBack || areAllPaused(ofNode) ? Remedy::RestoreNode : Remedy::PauseReplication;
         // The verdict shows the first of its worst problems.

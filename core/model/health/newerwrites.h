@@ -28,4 +28,6 @@ bool mayHaveNewerWrites(int guest, const ClusterSnapshot &snapshot); // whether 
 Message newerWritesAdvice(const QList<FailedOverGuest> &all);
 
 void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot);
+// The node runs without quorum. It rejoins as soon as its links work, and no action can do that.
+bool isCutOff(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

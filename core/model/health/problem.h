@@ -121,7 +121,8 @@ enum class Remedy : quint8 {
     DisableGuest,
     Disconnect, // the resource, on the node; so do the next two
     Demote,
-    Promote
+    Promote,
+    TakeOver
 };
 
 template <>
@@ -154,7 +155,8 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "disable-guest",
                                                      "disconnect",
                                                      "demote",
-                                                     "promote"};
+                                                     "promote",
+                                                     "take-over"};
 
 // A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
 // guest's unchecked setting and for the count of design risks, through the snapshot.

@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/newerwrites.h"
+#include "core/model/health/strandedguest.h"
 
 namespace Core
 {
@@ -33,6 +34,16 @@ void mentionNewerWrites(Problem &lost, const Problems &problems, const ClusterSn
     if (!lost.summary.isEmpty())
         lost.summary = Message::tr("%1. %2 may hold newer writes",
                                    {MessageList{lost.summary}, lost.node.text()});
+    if (isCutOff(lost.node, snapshot)) {
+        const bool isPaused = writes->remedy != Remedy::PauseReplication;
+        lost.remedy = writes->remedy;
+        lost.nextStep = isPaused
+            ? Message::tr("Replication is paused. Repair the cluster links of %1, then Restore "
+                          "redundancy saves its newer writes",
+                          {lost.node.text()})
+            : Message::tr("Pause replication before you reconnect %1", {lost.node.text()});
+        return;
+    }
     if (lost.remedy == Remedy::PowerOn)
         lost.remedy = Remedy::RestoreNode;
     // A node that was just told to start has its own advice.
@@ -43,6 +54,33 @@ void mentionNewerWrites(Problem &lost, const Problems &problems, const ClusterSn
                       "start or reconnect %1 by hand",
                       {lost.node.text()})
         : Message::tr("Replication is paused. Restore redundancy saves its newer writes");
+}
+
+// Starting, replicating or restoring cannot work, or would roll back the only complete disks.
+void offerMoveToDisks(Problems &problems, const GuestView &guest, const StrandedGuest &stranded)
+{
+    const QList<Argument> args{stranded.holder.text(), shortGuestName(guest.id, guest.name),
+                               stranded.home.text()};
+    for (Problem &problem : problems) {
+        const bool isAboutWrites = problem.kind == ProblemKind::NewerWrites;
+        if (problem.guest != guest.id
+            || !(startsGuest(problem) || isAboutWrites || problem.kind == ProblemKind::Replica))
+            continue;
+        if (stranded.isHolderRead) {
+            problem.remedy = Remedy::TakeOver;
+            problem.nextStep
+                = Message::tr("Only %1 has all of its disks with their latest remaining writes. "
+                              "Keep its job, and start it there with “binomectl guest CLUSTER "
+                              "take-over %2”",
+                              args.first(2));
+        } else if (!isAboutWrites && !stranded.missing.isEmpty()) {
+            problem.remedy = Remedy::RestoreNode;
+            problem.node = stranded.holder;
+            problem.nextStep = Message::tr("%3 lacks a disk of %2. Bring %1 back with Restore "
+                                           "redundancy, and keep its disks",
+                                           args);
+        }
+    }
 }
 
 bool advisesNetworkRepair(const Problem &problem)
@@ -83,9 +121,8 @@ Message replicaAdvice(ReplicaState state)
         return Message::tr("Copy any data that you need from the replica, then replicate. If the "
                            "job finds no common snapshot, remove that volume from the target");
     case ReplicaState::OnlyCopy:
-        return Message::tr("Do not delete the replica or its job. Copy the volume back with “zfs "
-                           "send”, or move the configuration file of the stopped guest to the "
-                           "node that has its disks");
+        return Message::tr("Do not delete the replica or its job. Take the stopped guest over on "
+                           "the node that has its disks, or copy the volume back with “zfs send”");
     case ReplicaState::Current:
     case ReplicaState::Unknown:
     case ReplicaState::FirstRun:
@@ -95,7 +132,8 @@ Message replicaAdvice(ReplicaState state)
     return {};
 }
 
-void guardAdviceOnReplicas(Problems &problems, const ClusterSnapshot &snapshot)
+void guardAdviceOnReplicas(Problems &problems, const QList<GuestView> &guests,
+                           const ClusterSnapshot &snapshot)
 {
     for (Problem &problem : problems) {
         if (problem.kind == ProblemKind::NodeLost || problem.kind == ProblemKind::SwitchedOff)
@@ -113,6 +151,11 @@ void guardAdviceOnReplicas(Problems &problems, const ClusterSnapshot &snapshot)
             if (problem.guest == cause.guest && (isOnlyCopy ? startsGuest(problem) : replicates))
                 deferTo(cause, problem);
         }
+    }
+    for (const GuestView &guest : guests) {
+        if (const auto stranded = strandedGuestOf(guest, snapshot);
+            stranded && stranded->cannotStart)
+            offerMoveToDisks(problems, guest, *stranded);
     }
 }
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/facts/guests.h"
 #include "core/model/health/problem.h"
 #include "core/model/health/replicationjob.h"
 
@@ -12,5 +13,6 @@ Message replicaAdvice(ReplicaState state); // empty if the problem's default app
 
 // Replaces the fixes of other problems that would lose writes, or that need a missing volume.
 // Runs after the default fixes have been added.
-void guardAdviceOnReplicas(Problems &problems, const ClusterSnapshot &snapshot);
+void guardAdviceOnReplicas(Problems &problems, const QList<GuestView> &guests,
+                           const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -153,8 +153,16 @@ void LossFinder::checkStarts(const VolumeCopies &volume, const NodeName &on)
 {
     const auto hasOwnWrites
         = [](const NodeCopy &copy) { return copy.ownWrites != OwnWrites::None; };
-    if (volume.isAsynchronous || std::ranges::none_of(volume.copies, hasOwnWrites))
+    if (std::ranges::none_of(volume.copies, hasOwnWrites))
         return;
+    // A failover is part of the design. The first start that a person requests after it is not.
+    if (volume.isAsynchronous) {
+        const NodeCopy &original = volume.copies.front();
+        if (m_effect.kind == CopyEffectKind::Starts && on == original.node
+            && !hasOwnWrites(original))
+            checkStart(volume, on);
+        return;
+    }
     if (m_effect.kind == CopyEffectKind::Starts && m_effect.scope.guests.isEmpty())
         return checkStart(volume, on);
     if (volume.on(on).awaitsPromotion && m_effect.kind != CopyEffectKind::Starts)

@@ -7,6 +7,7 @@
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/savedwrites.h"
+#include "core/model/health/strandedguest.h"
 
 namespace Core
 {
@@ -31,7 +32,9 @@ public:
           m_replicas(job ? volumeReplicasOf(*job, snapshot) : QList<VolumeReplica>()),
           m_hasRun(lastKnownRunOf(guest, source, target.name).last),
           m_hasFailedOver(job && !m_hasRun && mayHaveNewerWrites(guest, snapshot)),
-          m_isSaved(areWritesSaved(guest, target, snapshot))
+          m_isSaved(areWritesSaved(guest, target, snapshot)),
+          m_isStopped(m_hasFailedOver
+                      && guestWithId(guest, snapshot).value_or(GuestView()).hosts.isEmpty())
     {
     }
 
@@ -42,6 +45,7 @@ private:
     NodeCopy replicaOf(const ReplicatedVolume &volume, const VolumeReplica &replica) const;
     OwnWrites writesOnTarget(const ReplicatedVolume &volume, const VolumeReplica &replica) const;
     bool couldMissFailover(const ReplicatedVolume &volume) const;
+    bool isUnusedReplica(const ReplicatedVolume &volume) const;
     QDateTime lastReplication(const VolumeReplica &replica) const;
 
     int m_guest;
@@ -52,6 +56,7 @@ private:
     bool m_hasRun; // since the guest last ran on the target
     bool m_hasFailedOver;
     bool m_isSaved;
+    bool m_isStopped; // only known after a failover
 };
 
 // A job without a run is new, has just migrated or has failed over. The source's facts tell which.
@@ -95,9 +100,22 @@ NodeCopy ZfsPairing::replicaOf(const ReplicatedVolume &volume, const VolumeRepli
     return copy;
 }
 
-// The guest may have written since any listing.
+// A failover has given it the guest, which has not started since.
+bool ZfsPairing::isUnusedReplica(const ReplicatedVolume &volume) const
+{
+    const ZfsVolumes *listing = freshFact(m_source, m_source.zfsVolumes);
+    return m_hasFailedOver && m_isStopped && listing
+        && isUnchangedReplica(listing->volumes.value(volume.dataset));
+}
+
+// Otherwise the guest may have written since any listing.
 NodeCopy ZfsPairing::originalOf(const ReplicatedVolume &volume, const VolumeReplica &replica) const
 {
+    if (isUnusedReplica(volume))
+        return {.node = m_source.name,
+                .ownWrites = OwnWrites::None,
+                .isReadable = true,
+                .servedBy = m_source.name};
     const bool isMissing = replica.state == VolumeState::OnlyCopy;
     const bool hasChanged = replica.writtenSince.value_or(Bytes()) > rootBlockWrites
         || replica.state == VolumeState::Behind || replica.state == VolumeState::Missing;

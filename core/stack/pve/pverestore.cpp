@@ -4,6 +4,7 @@
 
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/restoreplan.h"
+#include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/limitedshell.h"
 #include "core/action/steps/testedstep.h"
@@ -11,6 +12,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/health/jobs.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/health/strandedguest.h"
 #include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/jobsteps.h"
@@ -19,6 +21,7 @@
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/replicationrun.h"
 #include "core/stack/pve/savewritesstep.h"
+#include "core/stack/pve/strandedplan.h"
 
 #include <algorithm>
 
@@ -102,14 +105,45 @@ void addReplicationPause(PlanDraft &draft)
         draft.add(pauseJobsStep(peer, running));
 }
 
+// Its job would fail, or roll back the disks on which the guest can start.
+bool awaitsTakeover(int guest, const ClusterSnapshot &snapshot)
+{
+    const std::optional<GuestView> view = guestWithId(guest, snapshot);
+    const auto stranded = view ? strandedGuestOf(*view, snapshot) : std::nullopt;
+    return stranded && stranded->cannotStart;
+}
+
 // A job that the administrator has disabled stays so.
 GuestJobs jobsOfRestoration(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const GuestJobs overwriting = overwritingJobs(node, snapshot);
     GuestJobs jobs = replicationJobsOf(snapshot);
-    jobs.removeIf(
-        [&](const GuestReplication &job) { return job.disabled && !overwriting.contains(job); });
+    jobs.removeIf([&](const GuestReplication &job) {
+        return (job.disabled && !overwriting.contains(job)) || awaitsTakeover(job.guest, snapshot);
+    });
     return jobs;
+}
+
+// After the hold has ended, because HA starts no guest on a node in maintenance.
+void addReturnsToDisks(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    for (const GuestView &guest : guestsOf(snapshot)) {
+        const std::optional<StrandedGuest> stranded = strandedGuestOf(guest, snapshot);
+        if (!stranded || !stranded->cannotStart || stranded->holder != node)
+            continue;
+        const QList<Argument> names{guestName(guest), node.text(), stranded->home.text()};
+        if (stranded->mayHaveLostWrites) {
+            warn(plan, "restore.stranded",
+                 Message::tr("%1 has lost a disk on %3, so it stays down and is not replicated. "
+                             "Afterwards, take it over on %2",
+                             names));
+            continue;
+        }
+        note(plan, "restore.returns",
+             Message::tr("%1 cannot start on %3, so it returns to its disks on %2", names));
+        expectStart(plan, {guest}, node);
+        plan.steps.push_back(returnToDisksStep(guest, node));
+    }
 }
 
 Expected<void> checkJobsCurrent(const NodeName &node, const ClusterSnapshot &snapshot)
@@ -188,8 +222,11 @@ void addReplicaCopy(PlanDraft &draft)
             draft.add(maintenanceAfterJoinStep(peer, node));
         draft.add(resumeFailbackStep(peer));
     }
-    if (const GuestJobs overwriting = overwritingJobs(node, draft.snapshot);
-        !overwriting.isEmpty()) {
+    GuestJobs overwriting = overwritingJobs(node, draft.snapshot);
+    overwriting.removeIf([&draft](const GuestReplication &job) {
+        return awaitsTakeover(job.guest, draft.snapshot);
+    });
+    if (!overwriting.isEmpty()) {
         QList<GuestVolumes> guests;
         for (const GuestReplication &job : overwriting)
             guests << guestVolumesOf(job.guest, draft.snapshot);
@@ -282,6 +319,8 @@ ActionPlan planPveRestoration(const Verb &verb, const ClusterSnapshot &snapshot)
     if (!plan.blocked() && !needsHoldFromFailback(verb.node, snapshot)
         && !isInHaMaintenance(verb.node, snapshot))
         declareFailback(plan, verb.node, snapshot);
+    if (!plan.blocked())
+        addReturnsToDisks(plan, verb.node, snapshot);
     return plan;
 }
 

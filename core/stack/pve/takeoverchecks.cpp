@@ -160,6 +160,13 @@ Command takeoverEvidenceCommand(const NodeName &lost, int vmid, const ClusterSna
     return command;
 }
 
+void checkTakeoverFit(GuestDraft &draft, const NodeName &to, const GuestStorage &files)
+{
+    const GuestSettings settings = startupOf(draft.guest.id, files).settings;
+    for (const Misfit &misfit : misfitsOn(to, draft.guest, files, draft.snapshot))
+        reportTakeoverMisfit(draft, misfit, settings, to);
+}
+
 void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
                        const TakeoverEvidence *evidence)
 {
@@ -170,8 +177,7 @@ void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
     std::optional<QDateTime> oldest;
     const GuestStartup startup = startupOf(draft.guest.id, *files);
     const Misfits misfits = misfitsOn(survivor, draft.guest, *files, draft.snapshot);
-    for (const Misfit &misfit : misfits)
-        reportTakeoverMisfit(draft, misfit, startup.settings, survivor);
+    checkTakeoverFit(draft, survivor, *files);
     for (const GuestDisk &disk : startup.disks) {
         const Misfit *reported = firstWith(misfits, &Misfit::key, disk.slot);
         if (reported && reported->effect == FitEffect::PreventsStart)

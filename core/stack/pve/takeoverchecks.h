@@ -12,6 +12,9 @@ namespace Core
 // Prints the evidence when run on the surviving node. Read-only.
 Command takeoverEvidenceCommand(const NodeName &lost, int vmid, const ClusterSnapshot &snapshot);
 
+// Blocks unless the node has every storage and device of the guest.
+void checkTakeoverFit(GuestDraft &draft, const NodeName &to, const GuestStorage &files);
+
 // Blocks unless the surviving node has every disk and device, and states which data is lost.
 void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
                        const TakeoverEvidence *evidence);

@@ -3,12 +3,16 @@
 #include "core/stack/pve/takeoverplan.h"
 
 #include "core/action/steps/expectations.h"
-#include "core/action/steps/nodetask.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/lostnode.h"
+#include "core/model/health/replicationjob.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/jobsteps.h"
 #include "core/stack/pve/pvesteps.h"
+#include "core/stack/pve/strandedplan.h"
 #include "core/stack/pve/takeoverchecks.h"
+#include "core/stack/pve/takeoversteps.h"
 
 namespace Core
 {
@@ -17,29 +21,30 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto takeoverStartTimeout = 120s;
 constexpr auto haRecoveryTimeout = 600s; // includes the fencing
 
 struct TakeoverDraft : GuestDraft {
     const TakeoverEvidence *evidenceOfSurvivor = nullptr; // null while the plan is provisional
     NodeName lost = guest.home;
     NodeName survivor = peerOf(snapshot, lost);
-
-    Command guestCommand(const QString &action) const
-    {
-        return {.program = isContainer() ? u"pct"_s : u"qm"_s,
-                .arguments = {action, QString::number(guest.id)},
-                .timeout = takeoverStartTimeout};
-    }
 };
 using TakeoverPlanner = void (*)(TakeoverDraft &draft);
+
+// A template cannot start, but its configuration can move.
+GuestDraft draftOfGuestOrTemplate(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const QList<GuestView> templates = templatesOf(snapshot);
+    const GuestView *found = firstWith(templates, &GuestView::id, verb.vmid);
+    if (found && verb.kind == VerbKind::TakeOverGuest)
+        return {{verb, snapshot, planFor(verb, snapshot)}, *found};
+    return guestDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Take over %1 on %2"));
+}
 
 ActionPlan draftTakeover(const Verb &verb, const ClusterSnapshot &snapshot, TakeoverPlanner planner,
                          const TakeoverEvidence *evidence)
 {
-    TakeoverDraft draft{guestDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Take over %1 on %2")),
-                        evidence};
-    draft.plan.title.args = {draft.name(), draft.survivor.text()};
+    TakeoverDraft draft{draftOfGuestOrTemplate(verb, snapshot), evidence};
+    draft.plan.title = Message::tr("Take over %1 on %2", {draft.name(), draft.survivor.text()});
     if (draft.survivor.isEmpty()) // there are more than two nodes
         draft.plan.title = Message::tr("Take over %1", {draft.name()});
     if (draft.plan.blocked())
@@ -92,48 +97,16 @@ ActionPlan planWithEvidence(const Verb &verb, const ClusterSnapshot &snapshot,
 
 // ---- outside HA
 
-// pmxcfs renames the file atomically, and only with quorum.
-Step moveConfigurationStep(const TakeoverDraft &draft)
+// The lost node keeps the newest data of a guest that does not start here, and the reversed job
+// would roll it back.
+void addPauseOfStoppedGuest(TakeoverDraft &draft)
 {
-    const auto pathOn = [&draft](const NodeName &node) {
-        return u"/etc/pve/nodes/%1/%2/%3.conf"_s.arg(
-            node.text(), draft.isContainer() ? u"lxc"_s : u"qemu-server"_s,
-            QString::number(draft.guest.id));
-    };
-    const QStringList paths{pathOn(draft.lost), pathOn(draft.survivor)};
-    Command command = shellCommand(R"(exec mv -- "$BINOME_ROOT$1" "$BINOME_ROOT$2")", paths);
-    command.shownAs = previewOf({u"mv"_s, paths});
-    const auto isStillLost
-        = [lost = draft.lost](const ClusterSnapshot &now) { return isLostToPeer(lost, now); };
-    return onlyIf(conditionFrom(isStillLost,
-                                Message::tr("%1 has returned, or %2 has lost quorum",
-                                            {draft.lost.text(), draft.survivor.text()})),
-                  commandStep({.title = Message::tr("Move the configuration of %1 to %2",
-                                                    {draft.name(), draft.survivor.text()}),
-                               .copies = CopyEffects::none(),
-                               .pointOfNoReturn = true},
-                              draft.survivor, command,
-                              guestAssignedCondition(draft.guest.id, draft.survivor)));
-}
-
-// The task that held the lock ended with its node. Other tasks may have left the disks incomplete,
-// and qm itself resumes a suspended VM.
-void addUnlock(TakeoverDraft &draft)
-{
-    static const QStringList harmless{u"backup"_s, u"migrate"_s, u"mounted"_s, u"snapshot"_s,
-                                      u"snapshot-delete"_s};
-    const GuestStorage *files = freshFact(draft.snapshot, draft.survivor, &Machine::guestStorage);
-    const QString lock = files ? files->settings.value(draft.guest.id).lock : QString();
-    if (lock.isEmpty() || lock == u"suspended")
-        return;
-    if (!harmless.contains(lock))
-        return draft.block("takeover.locked",
-                           Message::tr("%1 is locked: %2", {draft.name(), lock}));
-    draft.add(requireReply(
-        commandStep({.title = Message::tr("Remove the “%2” lock that the failed node left on %1",
-                                          {draft.name(), lock}),
-                     .copies = CopyEffects::none()},
-                    draft.survivor, draft.guestCommand(u"unlock"_s))));
+    for (const GuestReplication &job : replicationJobsOf(draft.snapshot)) {
+        if (job.guest == draft.guest.id && !job.disabled)
+            draft.add(pauseJobsStep(draft.survivor, {job.id}));
+    }
+    draft.plan.findings.removeIf(
+        [](const Finding &finding) { return finding.id == u"takeover.pause"; });
 }
 
 void takeOverPlainGuest(TakeoverDraft &draft)
@@ -148,15 +121,26 @@ void takeOverPlainGuest(TakeoverDraft &draft)
     draft.requireTypedGuestId(true);
     checkTakeoverData(draft, draft.survivor, draft.evidenceOfSurvivor);
     checkLostNodeIsDown(draft, draft.lost, draft.evidenceOfSurvivor);
+    if (draft.guest.isTemplate)
+        draft.block("guest.template",
+                    Message::tr("%1 is a template and cannot run. Clone it to create a guest",
+                                {draft.name()}));
+    // Without any replica, the configuration is better left with its disks.
+    const bool hasReplica
+        = !draft.evidenceOfSurvivor || !draft.evidenceOfSurvivor->replicas.isEmpty();
+    const bool starts = !hasReplica || !settleForMoveWithoutStart(draft, draft.survivor);
     addPowerOffChecks(draft);
-    draft.add(moveConfigurationStep(draft));
-    addUnlock(draft);
-    draft.add(
-        taskStep({.title = Message::tr("Start %1 on %2", {draft.name(), draft.survivor.text()}),
-                  .copies = CopyEffects::starts({draft.guest.id}, draft.survivor),
-                  .timeout = takeoverStartTimeout},
-                 {draft.survivor, draft.guest.id, draft.guestCommand(u"start"_s), {}},
-                 guestRunsOnCondition(draft.guest.id, {draft.survivor})));
+    if (!starts)
+        addPauseOfStoppedGuest(draft);
+    const auto isStillLost
+        = [lost = draft.lost](const ClusterSnapshot &now) { return isLostToPeer(lost, now); };
+    draft.add(onlyIf(conditionFrom(isStillLost,
+                                   Message::tr("%1 has returned, or %2 has lost quorum",
+                                               {draft.lost.text(), draft.survivor.text()})),
+                     moveConfigurationStep(draft, draft.survivor, CopyEffects::none())));
+    addUnlock(draft, draft.survivor);
+    if (starts)
+        draft.add(startTakenOverGuestStep(draft, draft.survivor));
 }
 
 // ---- under HA
@@ -216,6 +200,9 @@ void recoverHaGuest(TakeoverDraft &draft)
 
 ActionPlan planTakeOver(const Verb &verb, const ClusterSnapshot &snapshot)
 {
+    const std::optional<GuestView> guest = guestWithId(verb.vmid, snapshot);
+    if (const auto stranded = guest ? strandedGuestOf(*guest, snapshot) : std::nullopt)
+        return planMoveToDisks(verb, *stranded, snapshot);
     return planWithEvidence(verb, snapshot, takeOverPlainGuest);
 }
 

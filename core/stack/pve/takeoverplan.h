@@ -8,7 +8,8 @@
 // surviving node has reported its evidence.
 namespace Core
 {
-// For a guest outside HA: moves its configuration to the surviving node and starts it there.
+// For a guest outside HA: moves its configuration to the surviving node and starts it there, if
+// it can start. Also for any guest whose node answers, but whose disks are on the other one.
 ActionPlan planTakeOver(const Verb &verb, const ClusterSnapshot &snapshot);
 
 // For an HA guest that is disabled or in error, which the HA manager leaves on the lost node. Once

@@ -187,7 +187,7 @@ private slots:
         QCOMPARE(blockersOf(takeOver(fenced + replica, pair)), u"dead.answers"_s);
     }
 
-    void takeOverNeedsEveryDiskAndDevice()
+    void takeOverNeedsAReplicaAndNoUnfinishedTask()
     {
         QCOMPARE(blockersOf(takeOver(fenced)), u"takeover.disk"_s);
         const auto blockersWith = [](const QByteArray &setting) {
@@ -195,11 +195,35 @@ private slots:
             pair.storage += "nodes/pve2/qemu-server/102.conf:" + setting + '\n';
             return blockersOf(takeOver(fenced + replica, pair));
         };
-        QCOMPARE(blockersWith("scsi1: fast:vm-102-disk-1"), u"takeover.disk"_s);
-        QCOMPARE(blockersWith("scsi1: /dev/sdb"), u"takeover.disk"_s);
-        QCOMPARE(blockersWith("hostpci0: 01:00.0"), u"takeover.devices"_s);
         QCOMPARE(blockersWith("lock: rollback"), u"takeover.locked"_s);
         QCOMPARE(blockersWith("scsi1: shared:vm-102-disk-1"), QString());
+    }
+
+    void aGuestThatCannotStartOnlyMoves_data()
+    {
+        QTest::addColumn<QByteArray>("setting");
+        QTest::addColumn<QByteArray>("obstacle");
+        const auto row = [](const char *setting, const char *obstacle) {
+            QTest::newRow(setting) << QByteArray(setting) << QByteArray(obstacle);
+        };
+        row("scsi1: fast:vm-102-disk-1", "takeover.disk");
+        row("scsi1: /dev/sdb", "takeover.disk");
+        row("hostpci0: 01:00.0", "takeover.devices");
+        row("template: 1", "guest.template");
+    }
+
+    void aGuestThatCannotStartOnlyMoves()
+    {
+        QFETCH(const QByteArray, setting);
+        QFETCH(const QByteArray, obstacle);
+        PvePair pair = survivor();
+        pair.storage += "nodes/pve2/qemu-server/102.conf:" + setting + '\n';
+        const ActionPlan plan = takeOver(fenced + replica, pair);
+        QCOMPARE(blockersOf(plan), QString());
+        QVERIFY(!findingTextOf(plan, obstacle.constData()).isEmpty());
+        QCOMPARE(commandsOf(plan).constLast(), moveFile);
+        QCOMPARE(plan.confirmation.expected, u"102 without start"_s);
+        QVERIFY(takeOver(fenced, pair).blocked()); // no replica at all
     }
 
     void takeOverRemovesTheLockOfABackup()
