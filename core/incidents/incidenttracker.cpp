@@ -202,9 +202,13 @@ void IncidentTracker::addLoss(const ObservedLoss &loss, const TrackedMoment &mom
     const auto isAlerting = [&isConcerned](const TrackedIncident &tracked) {
         return isConcerned(tracked) && !tracked.record().planned;
     };
+    const IncidentCondition own = loss.volume.isEmpty()
+        ? IncidentCondition{.type = IncidentType::GuestFailure,
+                            .subject = loss.owner,
+                            .guest = loss.guest}
+        : IncidentCondition{.type = IncidentType::ReplicationLost, .subject = loss.volume.text()};
     if (!firstOf(m_incidents, isConcerned))
-        open({.type = IncidentType::ReplicationLost, .subject = loss.volume.text()}, moment.now,
-             moment);
+        open(own, moment.now, moment);
     const TrackedIncident *announcing = firstOf(m_incidents, isAlerting);
     if (!announcing)
         announcing = firstOf(m_incidents, isConcerned);
@@ -213,6 +217,18 @@ void IncidentTracker::addLoss(const ObservedLoss &loss, const TrackedMoment &mom
         if (isConcerned(incident))
             incident.addLoss(loss, &incident == announcing ? Announces : States, moment);
     }
+}
+
+void IncidentTracker::followWrites(const TrackedMoment &moment)
+{
+    const StrandedWrites::News stranded = m_strandedWrites.observe(moment.view);
+    for (const StrandedGuest &guest : stranded.returned) {
+        for (TrackedIncident &incident : m_incidents)
+            incident.noteReturnToDisks(guest.guest, guest.holder, moment.now);
+    }
+    for (const ObservedLoss &loss :
+         m_unreplicated.observe(moment.view, moment.now) + stranded.losses)
+        addLoss(loss, moment);
 }
 
 void IncidentTracker::evaluate()
@@ -240,8 +256,7 @@ void IncidentTracker::evaluate()
     followClusterStop(conditions, now);
     m_stranded.update(m_incidents, moment);
     const Presence presence = applyConditions(conditions, moment);
-    for (const ObservedLoss &loss : m_unreplicated.observe(moment.view, now))
-        addLoss(loss, moment);
+    followWrites(moment);
     const quint64 firstNewEvent = std::exchange(m_nextEvent, m_sources.log.next());
     for (TrackedIncident &incident : m_incidents) {
         incident.followOutages(m_outages.all(), moment);

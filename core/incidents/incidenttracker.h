@@ -7,6 +7,7 @@
 #include "core/incidents/recentactions.h"
 #include "core/incidents/runningdelays.h"
 #include "core/incidents/strandedresources.h"
+#include "core/incidents/strandedwrites.h"
 #include "core/incidents/trackedincident.h"
 
 #include <QObject>
@@ -86,6 +87,7 @@ private:
     void addEvents(TrackedIncident &incident, quint64 firstNumber,
                    const TrackedMoment &moment) const;
     void adoptOutages(const QSet<int> &guests, const TrackedMoment &moment);
+    void followWrites(const TrackedMoment &moment);
     void addLoss(const ObservedLoss &loss, const TrackedMoment &moment);
     void publish(const QDateTime &now);
 
@@ -102,6 +104,7 @@ private:
     HaStartQueue m_startQueue;
     ClusterStop m_stop;
     UnreplicatedWrites m_unreplicated;
+    StrandedWrites m_strandedWrites;
     StrandedResources m_stranded{m_store};
     QHash<QString, QString> m_incidentByProblem;
 

@@ -15,6 +15,7 @@ namespace
 {
 // Stored with the entries, which it identifies.
 const QString fateSource = QStringLiteral("zfs list");
+const QString returnSource = QStringLiteral("take-over");
 
 struct NewerWritesFate {
     QStringList saved; // guest ids
@@ -74,6 +75,13 @@ bool isReplicatedSince(const QDateTime &time, int guest, const ClusterSnapshot &
     });
 }
 
+bool hasReturnedToDisks(const QString &guest, const IncidentRecord &record)
+{
+    return std::ranges::any_of(record.timeline, [&guest](const TimelineEntry &entry) {
+        return entry.source == returnSource && entry.text.args.value(0) == Argument(guest);
+    });
+}
+
 NewerWritesFate fateOfNewerWrites(const IncidentRecord &record, const ClusterSnapshot &snapshot)
 {
     static const QString code = Problem{.kind = ProblemKind::NewerWrites}.code();
@@ -82,6 +90,8 @@ NewerWritesFate fateOfNewerWrites(const IncidentRecord &record, const ClusterSna
         if (id.section(u':', 0, 0) != code)
             continue;
         const QString guest = id.section(u':', 1);
+        if (hasReturnedToDisks(guest, record))
+            continue;
         if (hasSavedWrites(guest, record, snapshot))
             fate.saved << guest;
         else if (isReplicatedSince(record.from, guest.toInt(), snapshot))
@@ -118,10 +128,25 @@ QList<TimelineEntry> fateOfNewerWritesEntries(const IncidentRecord &record,
     return entries;
 }
 
+std::optional<TimelineEntry> returnToDisksEntry(int guest, const NodeName &node,
+                                                const IncidentRecord &record, const QDateTime &now)
+{
+    const QString id = QString::number(guest);
+    if (!record.problems.contains(Problem{.kind = ProblemKind::NewerWrites, .subject = id}.id())
+        || hasReturnedToDisks(id, record))
+        return std::nullopt;
+    return TimelineEntry{
+        .at = now,
+        .text = Message::tr("Guest %1 has returned to its disks on %2", {id, node.text()}),
+        .source = returnSource};
+}
+
 Message withFateOfNewerWrites(Message loss, const IncidentRecord &record)
 {
     if (!firstWith(record.timeline, &TimelineEntry::source, fateSource))
-        return withNewerWritesHint(loss);
+        return firstWith(record.timeline, &TimelineEntry::source, returnSource)
+            ? loss
+            : withNewerWritesHint(loss);
     for (const TimelineEntry &entry : record.timeline) {
         if (entry.source == fateSource)
             loss = message("%1. %2", {MessageList{loss}, MessageList{entry.text}});

@@ -13,6 +13,10 @@ bool awaitsFateOfNewerWrites(const IncidentRecord &record, const ClusterSnapshot
 QList<TimelineEntry> fateOfNewerWritesEntries(const IncidentRecord &record,
                                               const ClusterSnapshot &snapshot,
                                               const QDateTime &now);
+// A guest that returns to the old node's disks keeps their writes. Empty if the incident has none
+// of that guest, or has the entry already.
+std::optional<TimelineEntry> returnToDisksEntry(int guest, const NodeName &node,
+                                                const IncidentRecord &record, const QDateTime &now);
 // Appends those entries of the timeline, or else the hint that the writes can be kept.
 Message withFateOfNewerWrites(Message loss, const IncidentRecord &record);
 } // namespace Core

@@ -5,6 +5,7 @@
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/newerwritesfate.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/health/newerwrites.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/replicationstatus.h"
 
@@ -91,6 +92,8 @@ void ReplicaRestarts::observe(const ClusterView &view)
     const ClusterSnapshot &snapshot = *view.snapshot;
     for (auto down = m_down.begin(); down != m_down.end(); ++down) {
         const GuestView *guest = guestOf(view, down.key());
+        if (guest && !guest->home.isEmpty() && guest->home != down->host)
+            down->wasElsewhere = true;
         if (hasLeftCluster(down->host, snapshot)) {
             down->replicaAt = std::max(
                 down->replicaAt,
@@ -101,9 +104,14 @@ void ReplicaRestarts::observe(const ClusterView &view)
     }
 }
 
-QDateTime ReplicaRestarts::takeReplicaTime(const GuestView &guest)
+QDateTime ReplicaRestarts::takeReplicaTime(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     const DownGuest down = m_down.take(guest.id);
+    // The last process of a guest whose source failed during a migration was on the target.
+    if (down.wasElsewhere && guest.hosts.contains(down.host)
+        && mayHaveNewerWrites(guest.id, snapshot))
+        return replicaTimeOn(down.host, guest.id, peerOf(snapshot, down.host), snapshot)
+            .value_or(QDateTime());
     return guest.hosts.contains(down.host) ? QDateTime() : down.replicaAt.value_or(QDateTime());
 }
 } // namespace Core

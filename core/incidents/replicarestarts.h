@@ -26,12 +26,13 @@ public:
     void recordGuestDown(int guest, const NodeName &host);
     void observe(const ClusterView &view);
     // Call when the guest runs again. Returns an invalid time unless it runs on its replica.
-    QDateTime takeReplicaTime(const GuestView &guest);
+    QDateTime takeReplicaTime(const GuestView &guest, const ClusterSnapshot &snapshot);
 
 private:
     struct DownGuest {
         NodeName host;
         std::optional<QDateTime> replicaAt = {};
+        bool wasElsewhere = false; // its configuration was on the other node meanwhile
     };
     QMap<int, DownGuest> m_down;
 };

@@ -334,7 +334,7 @@ void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment
     for (const TimelineEntry &entry :
          fateOfNewerWritesEntries(m_record, *moment.view.snapshot, moment.now)) {
         append(entry);
-        noteReplicaRestarts(m_record);
+        describeDataLoss();
     }
 }
 

@@ -79,6 +79,7 @@ public:
     enum class LossRole : quint8 { States, Announces };
     bool concernsLoss(const ObservedLoss &loss) const;
     void addLoss(const ObservedLoss &loss, LossRole role, const TrackedMoment &moment);
+    void noteReturnToDisks(int guest, const NodeName &node, const QDateTime &now);
 
 private:
     enum class State : quint8 { Observed, Interrupted, WaitingForGuests };
@@ -96,6 +97,7 @@ private:
     void noteLosslessFailover(const TrackedMoment &moment);
     void closeOutages(const TrackedMoment &moment);
     void finish(const QDateTime &until, const TrackedMoment &moment);
+    void describeDataLoss();
     void append(const TimelineEntry &entry);
 
     IncidentRecord m_record;

@@ -4,12 +4,14 @@
 
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentidentity.h"
+#include "core/incidents/newerwritesfate.h"
+#include "core/incidents/replicarestarts.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/savedcopies.h"
 
 namespace Core
 {
-// The part of TrackedIncident that states the writes that guests have lost on DRBD.
+// The part of TrackedIncident that states the writes that guests have lost outside a ZFS failover.
 namespace
 {
 Message observedWritesText(const ObservedLoss &loss)
@@ -54,8 +56,31 @@ bool TrackedIncident::concernsLoss(const ObservedLoss &loss) const
     const IncidentFamily family = familyOf(m_record.type);
     return isOpen()
         && (family == IncidentFamily::Replication
+            || (m_record.type == IncidentType::GuestFailure && m_record.subject == loss.owner)
             || firstWith(m_record.outages, &IncidentOutage::guest, loss.owner)
             || (family == IncidentFamily::Membership && m_record.subject == loss.node.text()));
+}
+
+// A stored text already has the restarts on replicas.
+void TrackedIncident::describeDataLoss()
+{
+    if (!m_record.dataLossIsObserved)
+        return noteReplicaRestarts(m_record);
+    if (m_losses.isEmpty())
+        return;
+    m_record.dataLossDetail = m_storedLossText;
+    if (m_storedLossText.isEmpty())
+        noteReplicaRestarts(m_record);
+    const Message observed = observedLossesText(m_losses, m_record);
+    m_record.dataLossDetail = m_record.dataLossDetail.isEmpty()
+        ? observed
+        : message("%1. %2", {MessageList{m_record.dataLossDetail}, MessageList{observed}});
+}
+
+void TrackedIncident::noteReturnToDisks(int guest, const NodeName &node, const QDateTime &now)
+{
+    if (const auto entry = returnToDisksEntry(guest, node, m_record, now); entry && isOpen())
+        append(*entry);
 }
 
 void TrackedIncident::addLoss(const ObservedLoss &loss, LossRole role, const TrackedMoment &moment)
@@ -67,10 +92,7 @@ void TrackedIncident::addLoss(const ObservedLoss &loss, LossRole role, const Tra
     m_losses << loss;
     m_record.dataLoss = DataLoss::Some;
     m_record.dataLossIsObserved = true;
-    m_record.dataLossDetail = observedLossesText(m_losses, m_record);
-    if (!m_storedLossText.isEmpty())
-        m_record.dataLossDetail = message(
-            "%1. %2", {MessageList{m_storedLossText}, MessageList{m_record.dataLossDetail}});
+    describeDataLoss();
     append({.at = moment.now, .text = observedLossesText({loss}, m_record)});
     if (role != LossRole::Announces)
         return;

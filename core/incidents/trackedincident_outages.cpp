@@ -136,8 +136,9 @@ void TrackedIncident::closeOutages(const TrackedMoment &moment)
                            [&name](const IncidentOutage &outage) { return outage.guest == name; });
         last->until = moment.now;
         last->untilBasis = runs ? TimeBasis::Measured : TimeBasis::Inferred;
-        last->replicaAt = runs ? m_replicas.takeReplicaTime(*guest) : QDateTime();
-        noteReplicaRestarts(m_record);
+        last->replicaAt
+            = runs ? m_replicas.takeReplicaTime(*guest, *moment.view.snapshot) : QDateTime();
+        describeDataLoss();
     }
 }
 

@@ -6,14 +6,14 @@
 
 namespace Core
 {
-// Writes of one guest that reached only one DRBD copy, and that the guest no longer has.
+// Writes of one guest that reached only one copy, and that the guest no longer has.
 struct ObservedLoss {
     enum class Kind : quint8 { RanOnOlderCopy, Discarded };
 
     Kind kind = Kind::RanOnOlderCopy;
     int guest = 0; // 0 if no guest is known to use the volume
     QString owner; // as returned by shortGuestName(), or else the name of the volume
-    ResourceName volume;
+    ResourceName volume; // empty on ZFS
     NodeName node; // it had the writes
     QDateTime since = {}; // when replication stopped; invalid if unknown
     Bytes amount = {}; // of the whole volume; 0 if unknown
