@@ -121,6 +121,11 @@ QString ArticlePairs::whyImpossible(const PairFault &fault) const
     return isPresent ? present : QString();
 }
 
+QString ArticlePairs::migrationTo(int node) const
+{
+    return u"service-migrate %1 node%2"_s.arg(node == 2 ? 100 : 102).arg(node);
+}
+
 std::string ArticlePairs::stateDigest()
 {
     std::string digest = ArticleCluster::stateDigest();
@@ -146,7 +151,8 @@ QList<int> ArticlePairs::guestsNamedIn(const QString &text) const
     return guests;
 }
 
-bool ArticlePairs::isInFenceLoop() const
+// The nodes still fence each other in turn, without anyone having started one.
+bool ArticlePairs::hasFailedOverByItself(int) const
 {
     return world().cut.contains("lan") && !m_hasNodeStayedOff;
 }

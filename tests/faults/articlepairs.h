@@ -18,10 +18,12 @@ public:
     std::string stateDigest() override;
     QList<PairFault> pairFaults() const override;
     QString whyImpossible(const PairFault &fault) const override;
+    int homeOf(int guest) const override { return world().guest(guest)->homeNode; }
+    QString migrationTo(int node) const override;
     QList<ManualStep> stepsAskedBy(const QString &sentence, const Core::Problem &problem) override;
     QString nextStepOfManual() const override;
     QList<int> guestsNamedIn(const QString &text) const override;
-    bool isInFenceLoop() const override;
+    bool hasFailedOverByItself(int guest) const override;
     QList<LostWrites> takeLostWrites() override { return m_guestWrites.takeLosses(); }
     void giveUpWrites(int guest) override { m_guestWrites.giveUp(guest); }
     bool hasExclusiveWrites(int node, const QString &subject) const override;

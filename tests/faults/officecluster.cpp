@@ -100,6 +100,16 @@ Lab::Simulation &advanced(Lab::Simulation &simulation, Lab::Time time)
 }
 } // namespace
 
+Office::SharedFiles officeLayoutWith(const std::set<int> &guests)
+{
+    Office::SharedFiles layout = Office::officeLayout();
+    const auto isLeftOut = [&guests](const auto &entry) { return !guests.contains(entry.first); };
+    std::erase_if(layout.guests, isLeftOut);
+    std::erase_if(layout.jobs, isLeftOut);
+    std::erase_if(layout.resources, isLeftOut);
+    return layout;
+}
+
 OfficeCluster::OfficeCluster(quint64 seed, const Office::SharedFiles &layout)
     : FaultyCluster(Office::officeWorld("127.99.1"), seed),
       m_office(advanced(simulation(), startOffset(seed)), layout)

@@ -9,7 +9,7 @@
 namespace Faults
 {
 // Proxmox VE 9 with ZFS replication.
-class OfficeCluster final : public FaultyCluster
+class OfficeCluster : public FaultyCluster
 {
 public:
     explicit OfficeCluster(quint64 seed,
@@ -34,8 +34,10 @@ public:
     QStringList repairs() const override;
     void forgetFaults() override;
 
-private:
+protected:
     std::optional<std::string> apply(const std::vector<std::string> &event) override;
+
+private:
     Lab::Answer start(int node, const Core::Command &command) override;
     ProbeOutputs probeOutputs(int node) override;
     std::pair<QByteArray, QByteArray> configurationChange() override;
@@ -43,4 +45,7 @@ private:
     Lab::Office::Cluster m_office;
     std::map<std::string, OfficeScripts> m_scripts; // by node
 };
+
+// The Office layout with only these guests, and their jobs and HA resources.
+Lab::Office::SharedFiles officeLayoutWith(const std::set<int> &guests);
 } // namespace Faults

@@ -108,12 +108,7 @@ private:
 
     static Office::SharedFiles layoutOf(const std::set<int> &guests)
     {
-        Office::SharedFiles layout = Office::officeLayout();
-        const auto isLeftOut
-            = [&guests](const auto &entry) { return !guests.contains(entry.first); };
-        std::erase_if(layout.guests, isLeftOut);
-        std::erase_if(layout.jobs, isLeftOut);
-        layout.resources.clear();
+        Office::SharedFiles layout = officeLayoutWith(guests);
         for (const int guest : guests)
             layout.resources[guest] = Office::HaRequest::Started;
         return layout;

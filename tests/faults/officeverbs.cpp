@@ -12,6 +12,14 @@ namespace Faults
 {
 namespace
 {
+// 0 unless its job has run from the node that has the guest.
+std::time_t lastSyncOf(int guest, const Office::State &state)
+{
+    const std::map<int, Office::JobState> &jobs
+        = state.node(state.shared.guests.at(guest).node).jobs;
+    return jobs.contains(guest) ? jobs.at(guest).lastSync : 0;
+}
+
 bool officeGuestVerbHolds(const Verb &verb, const Office::State &before, const Office::State &now)
 {
     using enum VerbKind;
@@ -29,9 +37,7 @@ bool officeGuestVerbHolds(const Verb &verb, const Office::State &before, const O
     case ResetGuest:
         return now.hostOf(id) != 0 && now.starts.at(id) > before.starts.at(id);
     case Replicate:
-        return now.isReplicated(id)
-            && now.node(node).jobs.at(id).lastSync
-            > before.node(before.shared.guests.at(id).node).jobs.at(id).lastSync;
+        return now.isReplicated(id) && lastSyncOf(id, now) > lastSyncOf(id, before);
     case DiscardWrites:
         return std::ranges::none_of(now.nodes, [id](const Office::NodeState &one) {
             return one.pool.saved && std::ranges::any_of(*one.pool.saved, [id](const auto &copy) {
@@ -78,10 +84,17 @@ std::optional<bool> officeSoftwareVerbHolds(const Verb &verb, const Office::Stat
     case RestoreNode:
         return memory.corosync.quorate
             && std::ranges::all_of(now.shared.jobs, [&now](const auto &job) {
-                   return !job.second.disabled && now.isReplicated(job.first);
+                   // Nothing can replicate a guest whose own node has lost its disks.
+                   const Office::GuestConfig &guest = now.shared.guests.at(job.first);
+                   return !now.node(guest.node).pool.volumes.contains(guest.volumes().front())
+                       || (!job.second.disabled && now.isReplicated(job.first));
                });
     case PauseReplication:
-        return now.shared.jobs.at(103).disabled && !now.shared.jobs.at(100).disabled;
+        return std::ranges::all_of(now.shared.jobs, [&](const auto &job) {
+            const int home = before.shared.guests.at(job.first).node;
+            const bool overwrites = home != node && lastSyncOf(job.first, before) == 0;
+            return job.second.disabled == (overwrites || before.shared.jobs.at(job.first).disabled);
+        });
     case ReplaceDisk:
         return now.node(node).pool.mirror == Office::Mirror::Resilvered;
     case RestoreVotes:

@@ -74,7 +74,7 @@ void PairJudge::checkWrites()
                                  .arg(loss.guest);
         m_lost.insert(loss.guest);
         const bool followsFence
-            = loss.kind == LostWrites::Kind::RolledBack && m_site.isInFenceLoop();
+            = loss.kind == LostWrites::Kind::RolledBack && m_site.hasFailedOverByItself(loss.guest);
         if (m_isOperatorResponsible && !followsFence && !m_confirmed.contains(loss.guest))
             complain(u"loss"_s, text + u", and the operator has not confirmed that"_s);
         else

@@ -20,7 +20,7 @@ public:
     const QStringList &complaints() const { return m_complaints; } // "CHECK: TEXT"
 
     // A loss is the operator's from his first step until the next fault, and otherwise the
-    // cluster's. So is a failover in a fence loop that began before he acted.
+    // cluster's. So is a failover that an earlier fault has set going.
     void operatorActs();
     void faultStrikes();
     void confirmLoss(const QList<int> &guests);

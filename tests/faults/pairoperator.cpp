@@ -31,14 +31,21 @@ const QMap<Remedy, VerbKind> verbsOfRemedies{{Remedy::AckFence, VerbKind::AckFen
                                              {Remedy::DisableGuest, VerbKind::DisableService},
                                              {Remedy::Disconnect, VerbKind::Disconnect},
                                              {Remedy::Demote, VerbKind::Secondary},
-                                             {Remedy::Promote, VerbKind::Primary}};
+                                             {Remedy::Promote, VerbKind::Primary},
+                                             {Remedy::PauseReplication, VerbKind::PauseReplication},
+                                             {Remedy::DiscardWrites, VerbKind::DiscardWrites},
+                                             {Remedy::Replicate, VerbKind::Replicate},
+                                             {Remedy::ReplaceDisk, VerbKind::ReplaceDisk},
+                                             {Remedy::RestartDaemons, VerbKind::RestartDaemons},
+                                             {Remedy::TakeOver, VerbKind::TakeOverGuest}};
 
 // The guests whose loss the plan names, and has the user confirm by typing.
 QList<int> guestsLostBy(const ActionPlan &plan, const PairSite &site)
 {
     QList<int> guests;
     for (const Finding &finding : plan.findings) {
-        if (finding.id == u"copy.loss" || finding.id == u"drop.loss")
+        static const QStringList ids{u"copy.loss"_s, u"drop.loss"_s, u"takeover.loss"_s};
+        if (ids.contains(finding.id))
             guests << site.guestsNamedIn(logText(finding.text));
     }
     return plan.confirmation.kind == ConfirmationKind::TypeName ? guests : QList<int>();
@@ -126,8 +133,11 @@ bool PairOperator::follow(const QString &sentence, const Problem &problem, Losse
 {
     for (const ManualStep &step : m_site.stepsAskedBy(sentence, problem)) {
         if (!step.plan) {
+            if (!step.givesUp.isEmpty() && losses == Losses::Declined)
+                continue;
             m_judge.operatorActs();
             m_judge.tell(u"reads “%1”"_s.arg(sentence));
+            m_judge.confirmLoss(step.givesUp);
             type(step.events);
             return true;
         }

@@ -114,7 +114,7 @@ ActionPlan PairRun::prepareRestoration(int node)
     m_operator.type(u"boot %1; power-off %1; wait 10"_s.arg(nodeName(node).text()));
     Verb verb{VerbKind::RestoreNode, nodeName(node)};
     for (const GuestView &guest : m_operator.openConsole().guests) {
-        if (guest.highlyAvailable && m_cluster.world().guest(guest.id)->homeNode == node)
+        if (guest.highlyAvailable && m_site.homeOf(guest.id) == node)
             verb.moreGuests << guest.id;
     }
     return m_cluster.plan(verb);

@@ -34,6 +34,7 @@ struct LostWrites {
 struct ManualStep {
     QString events = {};
     std::optional<Core::ActionPlan> plan = {};
+    QList<int> givesUp = {}; // the guests whose writes the sentence says that the events lose
 };
 
 // What the pairs need to know about one kind of cluster. The faults and the writes come from the
@@ -47,14 +48,17 @@ public:
     virtual QList<PairFault> pairFaults() const = 0; // as they would happen now
     virtual QString whyImpossible(const PairFault &fault) const = 0; // now; empty if it can occur
 
+    virtual int homeOf(int guest) const = 0;
+    virtual QString migrationTo(int node) const = 0; // the events that move an HA guest there
+
     // The steps that a sentence asks of a person, and that are not done yet.
     virtual QList<ManualStep> stepsAskedBy(const QString &sentence, const Core::Problem &problem)
         = 0;
     virtual QString nextStepOfManual() const = 0; // the events that continue a begun procedure
 
     virtual QList<int> guestsNamedIn(const QString &text) const = 0; // or whose volume is named
-    // Whether the nodes still fence each other in turn, without anyone having started one.
-    virtual bool isInFenceLoop() const = 0;
+    // Whether the guest's last start followed a fence that no operator has asked for.
+    virtual bool hasFailedOverByItself(int guest) const = 0;
     virtual QList<LostWrites> takeLostWrites() = 0;
     virtual void giveUpWrites(int guest) = 0; // its other copies no longer count as newer
     // `subject` is that of a problem. If it names no data, all data counts.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/articlepairs.h"
+#include "tests/faults/officepairs.h"
 #include "tests/faults/pairrun.h"
 #include "tests/testmain.h"
 
@@ -17,45 +18,56 @@ const QStringList interruptions{u"survivor"_s, u"move"_s, u"console"_s};
 
 // The cases that run by default. Each of the first lines has found a fault.
 const QStringList regressions{
-    u"(bmc1-wipe2|drbd-bmc1|drbd-power2|lan-bmc2|migrate1-stop1|disk1-power2)-operator"_s,
-    u"(drbd-bmc2|drbd-lan|drbd-wipe1|lan-disk2|power1-power2)-unattended"_s,
-    u"(drbd-disk1|power2-drbd|quorum-wipe1|memory2-power1)-operator"_s,
-    u"restore-(1-0-survivor|1-3-move|2-2-console)"_s};
+    u"article-(bmc1-wipe2|drbd-bmc1|drbd-power2|drbd-stop1|lan-bmc2|migrate1-stop1|disk1-power2)-operator"_s,
+    u"article-(drbd-bmc2|drbd-lan|drbd-wipe1|lan-disk2|power1-power2)-unattended"_s,
+    u"article-(drbd-disk1|power2-drbd|quorum-wipe1|memory2-power1)-operator"_s,
+    u"article-restore-(1-0-survivor|1-3-move|2-2-console)"_s,
+    u"office-(bmc1-pool2|lan-sync|local1-power1|power1-quorum|start1-power1|stop1-pool1)-operator"_s,
+    u"office-(local1-power1|migrate1-power1|power1-rollback1|balancer-power2)-unattended"_s,
+    u"office-restore-(1-3-move|2-4-survivor)"_s};
 
-QStringList faultNames()
+std::unique_ptr<PairSite> makeSite(const QString &cluster)
+{
+    if (cluster == u"office")
+        return std::make_unique<OfficePairs>();
+    return std::make_unique<ArticlePairs>();
+}
+
+QStringList faultNames(const QString &cluster)
 {
     QStringList names;
-    for (const PairFault &fault : ArticlePairs().pairFaults())
+    for (const PairFault &fault : makeSite(cluster)->pairFaults())
         names << fault.name();
     return names;
 }
 
-// "FIRST-SECOND-ENDING"
-QStringList allPairs()
+// "CLUSTER-FIRST-SECOND-ENDING"
+QStringList allPairs(const QString &cluster)
 {
-    const QStringList names = faultNames();
+    const QStringList names = faultNames(cluster);
     QStringList cases;
     for (const QString &first : names) {
         for (const QString &second : names) {
             for (const QString &ending : endings)
-                cases << QStringList{first, second, ending}.join(u'-');
+                cases << QStringList{cluster, first, second, ending}.join(u'-');
         }
     }
     return cases;
 }
 
-// "restore-NODE-STEP-INTERRUPTION"
-QStringList allRestorations()
+// "CLUSTER-restore-NODE-STEP-INTERRUPTION"
+QStringList allRestorations(const QString &cluster)
 {
     QStringList cases;
     for (const int node : {1, 2}) {
-        ArticlePairs site;
-        PairRun run(site);
+        const std::unique_ptr<PairSite> site = makeSite(cluster);
+        PairRun run(*site);
         run.cause(u"power%1"_s.arg(node));
         const size_t steps = run.prepareRestoration(node).steps.size();
         for (size_t step = 0; step < steps; ++step) {
             for (const QString &interruption : interruptions)
-                cases << u"restore-%1-%2-%3"_s.arg(node).arg(step).arg(interruption);
+                cases << u"%1-restore-%2-%3-%4"_s.arg(cluster).arg(node).arg(step).arg(
+                    interruption);
         }
     }
     return cases;
@@ -70,7 +82,7 @@ void addChosenCases(const QStringList &cases, const QString &byDefault)
         QTest::newRow(qPrintable(name)) << name.split(u'-');
 }
 
-Fault interruptionOf(const QString &name, int step, int node)
+Fault interruptionOf(const QString &name, int step, int node, const PairSite &site)
 {
     const int survivor = Lab::World::peerOf(node);
     Fault fault{.step = step, .midway = true};
@@ -79,7 +91,7 @@ Fault interruptionOf(const QString &name, int step, int node)
     else if (name == u"survivor")
         fault.events = u"power-cut "_s + nodeName(survivor).text();
     else
-        fault.events = u"service-migrate %1 node%2"_s.arg(survivor == 1 ? 100 : 102).arg(node);
+        fault.events = site.migrationTo(node);
     return fault;
 }
 
@@ -107,23 +119,28 @@ class TstPairs : public QObject
 private slots:
     void noWriteIsLostInSilence_data()
     {
-        addChosenCases(allPairs() + allRestorations(), u"^(%1)$"_s.arg(regressions.join(u'|')));
+        QStringList cases;
+        for (const QString &cluster : chosenClusters())
+            cases << allPairs(cluster) << allRestorations(cluster);
+        addChosenCases(cases, u"^(%1)$"_s.arg(regressions.join(u'|')));
     }
 
     void noWriteIsLostInSilence()
     {
-        QFETCH(const QStringList, parts);
-        ArticlePairs site;
-        PairRun run(site);
+        QFETCH(QStringList, parts);
+        const QString name = parts.join(u'-');
+        const QString cluster = parts.takeFirst();
+        const std::unique_ptr<PairSite> site = makeSite(cluster);
+        PairRun run(*site);
         if (parts.first() == u"restore") {
             const int node = parts.at(1).toInt();
             run.cause(u"power%1"_s.arg(node));
             run.runWithFault(run.prepareRestoration(node),
-                             interruptionOf(parts.last(), parts.at(2).toInt(), node));
+                             interruptionOf(parts.last(), parts.at(2).toInt(), node, *site));
         } else {
             QCOMPARE(run.cause(parts.at(0)), QString());
             if (const QString reason = run.cause(parts.at(1)); !reason.isEmpty()) {
-                m_impossible[reason] << parts.first(2).join(u'-');
+                m_impossible[reason] << name.section(u'-', 0, -2);
                 return;
             }
         }
@@ -132,7 +149,7 @@ private slots:
         else
             run.endByOperator();
         const PairJudge &judge = run.judge();
-        m_scores.insert(parts.join(u'-'), scoreOf(judge));
+        m_scores.insert(name, scoreOf(judge));
         m_passed += judge.complaints().isEmpty() ? 1 : 0;
         if (!judge.complaints().isEmpty() || qEnvironmentVariableIsSet("BINOME_PAIR_STORIES"))
             qInfo().noquote() << judge.story().join(u'\n');
@@ -142,8 +159,11 @@ private slots:
     void cleanupTestCase()
     {
         QStringList lines{u"%1 of %2 cases pass"_s.arg(m_passed).arg(m_scores.size())};
-        if (qEnvironmentVariableIsSet("BINOME_PAIRS"))
-            lines << table();
+        for (const QString &cluster : chosenClusters()) {
+            if (qEnvironmentVariableIsSet("BINOME_PAIRS")
+                && !m_scores.keys().filter(cluster).isEmpty())
+                lines << table(cluster);
+        }
         for (auto [reason, pairs] : m_impossible.asKeyValueRange()) {
             pairs.removeDuplicates();
             lines << u"Cannot occur, because %1: %2"_s.arg(reason, pairs.join(u' '));
@@ -152,31 +172,32 @@ private slots:
     }
 
 private:
-    QStringList table() const
+    QStringList table(const QString &cluster) const
     {
-        constexpr int width = -9;
-        const QStringList names = faultNames();
+        constexpr int width = -10;
+        const QStringList names = faultNames(cluster);
         QStringList lines{
             u"The first fault is on the left. Each cell is operator/unattended."_s,
             u". no loss, ! a confirmed or announced loss, - not run. Failures:"_s,
             u"L unconfirmed loss, A no alert, S false statement, D false Done, T twice, G not green"_s,
-            u"%1"_s.arg(QString(), width)};
+            u"%1"_s.arg(cluster, width)};
         for (const QString &second : names)
             lines.last() += u"%1"_s.arg(second, width);
         for (const QString &first : names) {
-            if (m_scores.keys().filter(QRegularExpression(u'^' + first)).isEmpty())
+            if (m_scores.keys().filter(cluster + u'-' + first).isEmpty())
                 continue;
             lines << u"%1"_s.arg(first, width);
             for (const QString &second : names) {
                 QStringList scores;
                 for (const QString &ending : endings)
-                    scores << m_scores.value(QStringList{first, second, ending}.join(u'-'), u"-"_s);
+                    scores << m_scores.value(QStringList{cluster, first, second, ending}.join(u'-'),
+                                             u"-"_s);
                 lines.last() += u"%1 "_s.arg(scores.join(u'/'), width + 1);
             }
         }
         lines << u"Interrupted restorations:"_s;
-        for (const QString &name : m_scores.keys().filter(u"restore-"_s))
-            lines.last() += u" %1 %2"_s.arg(name.section(u'-', 1), m_scores.value(name));
+        for (const QString &name : m_scores.keys().filter(cluster + u"-restore-"_s))
+            lines.last() += u" %1 %2"_s.arg(name.section(u'-', 2), m_scores.value(name));
         return lines;
     }
 

@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "tests/faults/officecluster.h"
+#include "tests/faults/officewrites.h"
+
+namespace Faults
+{
+// Office with an HA VM on each node, and a replicated VM outside HA. The faults of one guest strike
+// the HA VM that began on their node.
+class OfficePairs final : public OfficeCluster, public PairSite
+{
+public:
+    OfficePairs();
+
+    FaultyCluster &cluster() override { return *this; }
+    std::string stateDigest() override;
+    QList<PairFault> pairFaults() const override;
+    QString whyImpossible(const PairFault &fault) const override;
+    int homeOf(int guest) const override;
+    QString migrationTo(int node) const override;
+    QList<ManualStep> stepsAskedBy(const QString &sentence, const Core::Problem &problem) override;
+    QString nextStepOfManual() const override { return {}; }
+    QList<int> guestsNamedIn(const QString &text) const override;
+    bool hasFailedOverByItself(int guest) const override
+    {
+        return state().shared.resources.contains(guest) && !m_parked.contains(guest);
+    }
+    QList<LostWrites> takeLostWrites() override { return m_guestWrites.takeLosses(); }
+    void giveUpWrites(int) override { }
+    bool hasExclusiveWrites(int node, const QString &subject) const override;
+    bool hasCopyOfEveryGuest() const override;
+
+private:
+    std::optional<std::string> apply(const std::vector<std::string> &event) override;
+    void observe() override;
+
+    OfficeWrites m_guestWrites{office().state()};
+    std::set<int> m_parked; // HA has left them stopped, so only a person starts them
+};
+} // namespace Faults
