@@ -54,6 +54,18 @@ private slots:
         QVERIFY(!firstWith(plain.findings, &Finding::id, u"start.unread"_s));
     }
 
+    void theDemotionThatProtectsWritesDoesNotClaimToLoseThem()
+    {
+        ArticlePairs site;
+        site.play(u"cut drbd; wait 150"_s);
+        site.snapshot();
+        site.play(u"power-cut node2 --with-bmc; wait 150"_s);
+        const ActionPlan plan = site.plan(
+            {.kind = VerbKind::Secondary, .node = nodeName(1), .resource = ResourceName(u"r2"_s)});
+        QVERIFY(!plan.blocked());
+        QVERIFY2(!losesWrites(plan), qPrintable(plan.confirmation.expected));
+    }
+
     void aNewConsoleSaysWhatItCannotRead()
     {
         ArticlePairs site;

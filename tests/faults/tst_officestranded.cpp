@@ -134,6 +134,17 @@ private slots:
         }
     }
 
+    void aGuestThatStaysOnItsLostNodeAddsNoConfirmation()
+    {
+        FailedOffice office(
+            Watched::No,
+            u"on node1 ha-manager remove ct:200; wait 100; power-off node1; wait 300"_s);
+        office.cluster.reopenConsole();
+        const ActionPlan plan = office.cluster.plan(restoreNode1);
+        QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
+        QCOMPARE(office.run(plan), QString());
+    }
+
     void aHealthyGuestIsNotTakenOver()
     {
         FailedOffice office(Watched::No,

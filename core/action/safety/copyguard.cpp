@@ -49,11 +49,22 @@ bool stopsWholeCluster(const ActionPlan &plan)
     return plan.changes.stopsAllGuests || (plan.verb && plan.verb->kind == VerbKind::StopBoth);
 }
 
+// A replica cannot be compared while its original is away. That doubt ends with the node's return.
+void applyReturn(const CopyEffect &effect, VolumeCopies &volume)
+{
+    auto &[original, replica] = volume.copies;
+    if (effect.kind == CopyEffectKind::Returns && volume.isAsynchronous
+        && original.node == effect.node && !original.isReadable
+        && replica.ownWrites == OwnWrites::Possible)
+        replica.ownWrites = OwnWrites::None;
+}
+
 // A later step finds the protected writes safe. checkCopies() verifies that they are.
 void applyProtection(const CopyEffects &effects, QList<VolumeCopies> &copies)
 {
     for (const CopyEffect &effect : effects.all()) {
         for (VolumeCopies &volume : copies) {
+            applyReturn(effect, volume);
             for (NodeCopy &copy : volume.copies) {
                 if (effect.kind == CopyEffectKind::Protects && copy.node == effect.node
                     && isInScope(volume, effect.scope))

@@ -66,13 +66,21 @@ void offerMoveToDisks(Problems &problems, const GuestView &guest, const Stranded
         if (problem.guest != guest.id
             || !(startsGuest(problem) || isAboutWrites || problem.kind == ProblemKind::Replica))
             continue;
+        if (startsGuest(problem) && !stranded.missing.isEmpty()) {
+            problem.consequence = Message::tr("%1 lacks a disk of it", args.last(1));
+            problem.summary = Message::tr(
+                "%1 is stopped: %2",
+                {longGuestName(guest.id, guest.name), MessageList{problem.consequence}});
+        }
         if (stranded.isHolderRead) {
             problem.remedy = Remedy::TakeOver;
-            problem.nextStep
-                = Message::tr("Only %1 has all of its disks with their latest remaining writes. "
-                              "Keep its job, and start it there with “binomectl guest CLUSTER "
-                              "take-over %2”",
-                              args.first(2));
+            problem.nextStep = Message::tr(
+                "%1. Keep its replication job, and start it there with “binomectl guest CLUSTER "
+                "take-over %2”",
+                {MessageList{stranded.missing.isEmpty()
+                                 ? Message::tr("Only %1 has the latest writes of %2", args.first(2))
+                                 : Message::tr("Only %1 has all the disks of %2", args.first(2))},
+                 args.at(1)});
         } else if (!isAboutWrites && !stranded.missing.isEmpty()) {
             problem.remedy = Remedy::RestoreNode;
             problem.node = stranded.holder;

@@ -125,6 +125,9 @@ void LossFinder::checkErasure(const VolumeCopies &volume, const NodeCopy &copy)
 void LossFinder::checkReconnection(const VolumeCopies &volume, const NodeCopy &copy)
 {
     const bool restarts = m_effect.kind == CopyEffectKind::Returns && appliesTo(copy);
+    // The return of one volume is its demotion, which resumes nothing for the other node's copy.
+    if (m_effect.kind == CopyEffectKind::Returns && !m_effect.scope.volumes.isEmpty() && !restarts)
+        return;
     const bool isErased = copy.reconnection == Reconnection::Erases
         || (copy.reconnection == Reconnection::ErasesAfterRestart && restarts);
     if (copy.ownWrites == OwnWrites::None || !isErased)

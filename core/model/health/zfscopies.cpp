@@ -33,7 +33,7 @@ public:
           m_hasRun(lastKnownRunOf(guest, source, target.name).last),
           m_hasFailedOver(job && !m_hasRun && mayHaveNewerWrites(guest, snapshot)),
           m_isSaved(areWritesSaved(guest, target, snapshot)),
-          m_isStopped(m_hasFailedOver
+          m_isStopped(job && !m_hasRun
                       && guestWithId(guest, snapshot).value_or(GuestView()).hosts.isEmpty())
     {
     }
@@ -56,7 +56,7 @@ private:
     bool m_hasRun; // since the guest last ran on the target
     bool m_hasFailedOver;
     bool m_isSaved;
-    bool m_isStopped; // only known after a failover
+    bool m_isStopped; // and its job has not run from the source
 };
 
 // A job without a run is new, has just migrated or has failed over. The source's facts tell which.
@@ -93,6 +93,12 @@ NodeCopy ZfsPairing::replicaOf(const ReplicatedVolume &volume, const VolumeRepli
                   .reconnection = Reconnection::ErasesOnRequest};
     if (copy.isReadable && copy.amount == Bytes())
         copy.ownWrites = OwnWrites::None;
+    // The last writes went with the old node's volume. They matter until the guest starts again.
+    if (copy.isMissing && isUnusedReplica(volume)) {
+        copy.ownWrites = OwnWrites::Possible;
+        copy.reconnection = Reconnection::Keeps;
+        return copy;
+    }
     if (replica.state == VolumeState::OnlyCopy) // a job without its original fails
         copy.reconnection = Reconnection::Keeps;
     else if (m_job && !m_job->disabled && !isMachineReachable(m_target))
@@ -104,14 +110,15 @@ NodeCopy ZfsPairing::replicaOf(const ReplicatedVolume &volume, const VolumeRepli
 bool ZfsPairing::isUnusedReplica(const ReplicatedVolume &volume) const
 {
     const ZfsVolumes *listing = freshFact(m_source, m_source.zfsVolumes);
-    return m_hasFailedOver && m_isStopped && listing
+    return m_isStopped && listing && listing->roles.value(m_guest) == VolumeRole::Unsynced
         && isUnchangedReplica(listing->volumes.value(volume.dataset));
 }
 
 // Otherwise the guest may have written since any listing.
 NodeCopy ZfsPairing::originalOf(const ReplicatedVolume &volume, const VolumeReplica &replica) const
 {
-    if (isUnusedReplica(volume))
+    if (isUnusedReplica(volume)
+        && (m_hasFailedOver || hasDatasetNow(m_target, volume.dataset) == false))
         return {.node = m_source.name,
                 .ownWrites = OwnWrites::None,
                 .isReadable = true,

@@ -73,7 +73,7 @@ void reportDataOfHolder(StrandedDraft &draft)
                                       "writes",
                                       args));
     if (stranded.replicatedAt.isValid())
-        draft.note("takeover.age",
+        draft.warn("takeover.replicated",
                    Message::tr("Its disks on %1 were last replicated on %2",
                                {stranded.holder.text(), stranded.replicatedAt}));
     if (stranded.hasWritesAtHome)

@@ -95,6 +95,16 @@ ActionPlan planWithEvidence(const Verb &verb, const ClusterSnapshot &snapshot,
     return plan;
 }
 
+// checkTakeoverData() has named this loss, and the plan requires a typed confirmation.
+void addStartOnReplica(TakeoverDraft &draft, Step start)
+{
+    for (const VolumeCopies &volume : copiesOf(draft.snapshot)) {
+        if (volume.isAsynchronous && volume.guests.contains(draft.guest.id))
+            start.info.acceptedLosses.append({volume.volume, draft.lost});
+    }
+    draft.add(std::move(start));
+}
+
 // ---- outside HA
 
 // The lost node keeps the newest data of a guest that does not start here, and the reversed job
@@ -140,7 +150,7 @@ void takeOverPlainGuest(TakeoverDraft &draft)
                      moveConfigurationStep(draft, draft.survivor, CopyEffects::none())));
     addUnlock(draft, draft.survivor);
     if (starts)
-        draft.add(startTakenOverGuestStep(draft, draft.survivor));
+        addStartOnReplica(draft, startTakenOverGuestStep(draft, draft.survivor));
 }
 
 // ---- under HA
@@ -191,10 +201,12 @@ void recoverHaGuest(TakeoverDraft &draft)
             CopyEffects::none(), setState(u"disabled"_s),
             {.cluster = serviceStateCondition(draft.guest.id, ServiceState::Disabled, {})},
             haRecoveryTimeout));
-    draft.add(haCommandStep(
-        draft.survivor, Message::tr("Start %1 through the HA manager", {draft.name()}),
-        CopyEffects::starts({draft.guest.id}, draft.survivor), setState(u"started"_s),
-        {.services = {{.service = sid}}, .workers = {draft.survivor}}, haRecoveryTimeout));
+    addStartOnReplica(
+        draft,
+        haCommandStep(
+            draft.survivor, Message::tr("Start %1 through the HA manager", {draft.name()}),
+            CopyEffects::starts({draft.guest.id}, draft.survivor), setState(u"started"_s),
+            {.services = {{.service = sid}}, .workers = {draft.survivor}}, haRecoveryTimeout));
 }
 } // namespace
 
