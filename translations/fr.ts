@@ -23541,7 +23541,7 @@
     </message>
     <message>
         <source>%1. First make %2 Secondary on %3, so that they wait for %4</source>
-        <translation>%1. Passez d’abord %2 en Secondary sur %3, pour que ces invités attendent %4</translation>
+        <translation>%1. Passez d’abord %2 en Secondary sur %3, pour que ces VM attendent %4</translation>
     </message>
     <message>
         <source>If %1 was reinstalled, follow “Replace a node” in the manual</source>
@@ -23681,7 +23681,7 @@
     </message>
     <message>
         <source>Replication is paused. Repair the cluster links of %1, then Restore redundancy saves its newer writes</source>
-        <translation>La réplication est suspendue. Réparez les liens de cluster de %1 ; Rétablir la redondance sauvegarde ensuite ses écritures plus récentes</translation>
+        <translation>La réplication est suspendue. Réparez les liens de cluster de %1&#xa0;; Rétablir la redondance sauvegarde ensuite ses écritures plus récentes</translation>
     </message>
     <message>
         <source>Pause replication before you reconnect %1</source>
@@ -23689,7 +23689,8 @@
     </message>
     <message>
         <source>Only %1 has all of its disks with their latest remaining writes. Keep its job, and start it there with “binomectl guest CLUSTER take-over %2”</source>
-        <translation>Seul %1 a tous ses disques, avec leurs dernières écritures restantes. Conservez sa tâche, et démarrez-la sur ce nœud avec « binomectl guest CLUSTER take-over %2 »</translation>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>Seul %1 a tous ses disques, avec leurs dernières écritures restantes. Conservez sa tâche, et démarrez-la sur ce nœud avec «&#xa0;binomectl guest CLUSTER take-over %2&#xa0;»</translation>
     </message>
     <message>
         <source>%3 lacks a disk of %2. Bring %1 back with Restore redundancy, and keep its disks</source>
@@ -23697,19 +23698,19 @@
     </message>
     <message>
         <source>Do not delete the replica or its job. Take the stopped guest over on the node that has its disks, or copy the volume back with “zfs send”</source>
-        <translation>Ne supprimez ni le réplica ni sa tâche. Reprenez la VM arrêtée sur le nœud qui a ses disques, ou recopiez le volume avec « zfs send »</translation>
+        <translation>Ne supprimez ni le réplica ni sa tâche. Reprenez la VM arrêtée sur le nœud qui a ses disques, ou recopiez le volume avec «&#xa0;zfs send&#xa0;»</translation>
     </message>
     <message>
         <source>%1 has lost a disk on %3, so it stays down and is not replicated. Afterwards, take it over on %2</source>
-        <translation>%1 a perdu un disque sur %3 : elle reste arrêtée et n’est pas répliquée. Reprenez-la ensuite sur %2</translation>
+        <translation>%1 a perdu un disque sur %3&#xa0;: elle reste arrêtée et n’est pas répliquée. Reprenez-la ensuite sur %2</translation>
     </message>
     <message>
         <source>%1 cannot start on %3, so it returns to its disks on %2</source>
-        <translation>%1 ne peut pas démarrer sur %3 : elle revient à ses disques sur %2</translation>
+        <translation>%1 ne peut pas démarrer sur %3&#xa0;: elle revient à ses disques sur %2</translation>
     </message>
     <message>
         <source>%1 has not run on %3, so its disks on %2 have all of its writes</source>
-        <translation>%1 n’a pas tourné sur %3 : ses disques sur %2 ont donc toutes ses écritures</translation>
+        <translation>%1 n’a pas tourné sur %3&#xa0;: ses disques sur %2 ont donc toutes ses écritures</translation>
     </message>
     <message>
         <source>Its disks on %1 were last replicated on %2</source>
@@ -23726,6 +23727,30 @@
     <message>
         <source>Move the configuration of %1 to %2, without starting it</source>
         <translation>Déplacer la configuration de %1 vers %2, sans la démarrer</translation>
+    </message>
+    <message>
+        <source>These guests restarted on their replicas: %1</source>
+        <translation>Ces VM ont redémarré sur leurs réplicas : %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks a disk of it</source>
+        <translation>il manque un de ses disques sur %1</translation>
+    </message>
+    <message>
+        <source>%1. Keep its replication job, and start it there with “binomectl guest CLUSTER take-over %2”</source>
+        <translation>%1. Conservez sa tâche de réplication, et démarrez-la sur ce nœud avec « binomectl guest CLUSTER take-over %2 »</translation>
+    </message>
+    <message>
+        <source>Only %1 has the latest writes of %2</source>
+        <translation>Seul %1 a les dernières écritures de %2</translation>
+    </message>
+    <message>
+        <source>Only %1 has all the disks of %2</source>
+        <translation>Seul %1 a tous les disques de %2</translation>
+    </message>
+    <message>
+        <source>Data loss: expected for %1, because a replica lacks the writes since the last replication</source>
+        <translation>Perte de données : attendue pour %1, car un réplica n’a pas les écritures faites depuis la dernière réplication</translation>
     </message>
 </context>
 <context>

@@ -84,12 +84,8 @@ bool hasReturnedToDisks(const QString &guest, const IncidentRecord &record)
 
 NewerWritesFate fateOfNewerWrites(const IncidentRecord &record, const ClusterSnapshot &snapshot)
 {
-    static const QString code = Problem{.kind = ProblemKind::NewerWrites}.code();
     NewerWritesFate fate;
-    for (const QString &id : record.problems) {
-        if (id.section(u':', 0, 0) != code)
-            continue;
-        const QString guest = id.section(u':', 1);
+    for (const QString &guest : guestsWithNewerWrites(record)) {
         if (hasReturnedToDisks(guest, record))
             continue;
         if (hasSavedWrites(guest, record, snapshot))
@@ -102,6 +98,17 @@ NewerWritesFate fateOfNewerWrites(const IncidentRecord &record, const ClusterSna
     return fate;
 }
 } // namespace
+
+QStringList guestsWithNewerWrites(const IncidentRecord &record)
+{
+    static const QString code = Problem{.kind = ProblemKind::NewerWrites}.code();
+    QStringList guests;
+    for (const QString &id : record.problems) {
+        if (id.section(u':', 0, 0) == code)
+            guests << id.section(u':', 1);
+    }
+    return guests;
+}
 
 bool awaitsFateOfNewerWrites(const IncidentRecord &record, const ClusterSnapshot &snapshot)
 {
@@ -132,13 +139,28 @@ std::optional<TimelineEntry> returnToDisksEntry(int guest, const NodeName &node,
                                                 const IncidentRecord &record, const QDateTime &now)
 {
     const QString id = QString::number(guest);
-    if (!record.problems.contains(Problem{.kind = ProblemKind::NewerWrites, .subject = id}.id())
-        || hasReturnedToDisks(id, record))
+    if (!guestsWithNewerWrites(record).contains(id) || hasReturnedToDisks(id, record))
         return std::nullopt;
     return TimelineEntry{
         .at = now,
         .text = Message::tr("Guest %1 has returned to its disks on %2", {id, node.text()}),
         .source = returnSource};
+}
+
+void noteUnseenFailovers(IncidentRecord &record, const ClusterView &view)
+{
+    if (record.dataLoss == DataLoss::Some || !record.drill.isEmpty())
+        return;
+    QStringList running = guestsWithNewerWrites(record);
+    running.removeIf([&](const QString &id) {
+        const GuestView *guest = guestOf(view, id.toInt());
+        return !guest || guest->hosts.isEmpty() || hasReturnedToDisks(id, record);
+    });
+    if (running.isEmpty())
+        return;
+    record.dataLoss = DataLoss::Some;
+    record.dataLossDetail = withFateOfNewerWrites(
+        Message::tr("These guests restarted on their replicas: %1", {shortList(running)}), record);
 }
 
 Message withFateOfNewerWrites(Message loss, const IncidentRecord &record)

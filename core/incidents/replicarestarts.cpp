@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/replicarestarts.h"
 
+#include "core/base/shortlist.h"
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/newerwritesfate.h"
 #include "core/model/facts/firstof.h"
-#include "core/model/health/newerwrites.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/replicationstatus.h"
 
@@ -33,6 +33,16 @@ bool hasStayedOn(const NodeName &node, const GuestView &guest)
     return guest.home == node && guest.service->owner.value_or(node) == node
         && state != ServiceState::Recoverable && state != ServiceState::Recovering;
 }
+
+QStringList guestsRestartedOnReplicas(const IncidentRecord &record)
+{
+    QStringList guests;
+    for (const IncidentOutage &outage : record.outages) {
+        if (outage.replicaAt.isValid() && !guests.contains(outage.guest))
+            guests << outage.guest;
+    }
+    return guests;
+}
 } // namespace
 
 std::optional<std::chrono::milliseconds> dataAgeOf(const IncidentOutage &outage)
@@ -44,8 +54,7 @@ std::optional<std::chrono::milliseconds> dataAgeOf(const IncidentOutage &outage)
 
 Message replicaRestartsText(const IncidentRecord &record)
 {
-    const auto count = std::ranges::count_if(
-        record.outages, [](const IncidentOutage &outage) { return outage.replicaAt.isValid(); });
+    const qsizetype count = guestsRestartedOnReplicas(record).size();
     if (count == 0)
         return {};
     const IncidentOutage &oldest = *std::ranges::max_element(record.outages, {}, dataAgeOf);
@@ -64,9 +73,11 @@ Message withNewerWritesHint(const Message &loss)
 
 void noteReplicaRestarts(IncidentRecord &record)
 {
-    const Message restarts = replicaRestartsText(record);
+    Message restarts = replicaRestartsText(record);
     if (restarts.isEmpty())
         return;
+    if (const QStringList guests = guestsRestartedOnReplicas(record); guests.size() > 1)
+        restarts = message("%1 (%2)", {MessageList{restarts}, shortList(guests)});
     record.dataLoss = DataLoss::Some;
     // A drill gives up these writes, and replicates over them itself.
     record.dataLossDetail
@@ -107,9 +118,11 @@ void ReplicaRestarts::observe(const ClusterView &view)
 QDateTime ReplicaRestarts::takeReplicaTime(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     const DownGuest down = m_down.take(guest.id);
-    // The last process of a guest whose source failed during a migration was on the target.
+    // The last process of a guest whose source failed during a migration was on the target. A
+    // migration that completes hands over the state of the job.
     if (down.wasElsewhere && guest.hosts.contains(down.host)
-        && mayHaveNewerWrites(guest.id, snapshot))
+        && !lastKnownRunOf(guest.id, machineOf(snapshot, down.host), peerOf(snapshot, down.host))
+                .last)
         return replicaTimeOn(down.host, guest.id, peerOf(snapshot, down.host), snapshot)
             .value_or(QDateTime());
     return guest.hosts.contains(down.host) ? QDateTime() : down.replicaAt.value_or(QDateTime());

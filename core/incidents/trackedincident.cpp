@@ -336,6 +336,7 @@ void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment
         append(entry);
         describeDataLoss();
     }
+    noteUnseenFailovers(m_record, moment.view);
 }
 
 void TrackedIncident::determineDataLoss(const TrackedMoment &moment)

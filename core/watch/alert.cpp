@@ -6,6 +6,7 @@
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentjson.h"
 #include "core/incidents/incidentsummary.h"
+#include "core/incidents/newerwritesfate.h"
 #include "core/model/facts/firstof.h"
 
 #include <QSysInfo>
@@ -128,6 +129,12 @@ MessageList alertLines(const IncidentRecord &record)
             {localTimeText(record.until), wholeSeconds(record.from, record.until)});
     if (record.dataLoss == DataLoss::Some)
         lines << Message::tr("Data loss: %1", {MessageList{record.dataLossDetail}});
+    // The next alert may be the last one, and the failed node may stay away for days.
+    else if (const QStringList guests = guestsWithNewerWrites(record);
+             !guests.isEmpty() && !record.until.isValid())
+        lines << Message::tr("Data loss: expected for %1, because a replica lacks the writes since "
+                             "the last replication",
+                             {guestTitles(record, guests)});
     for (const IncidentOutage &outage : openOutagesFirst(record.outages).mid(0, maxGuestLines))
         lines << outageLine(outage, record);
     if (const qsizetype more = record.outages.size() - maxGuestLines; more > 0)
