@@ -36,10 +36,10 @@ public:
 
 protected:
     std::optional<std::string> apply(const std::vector<std::string> &event) override;
-
-private:
     Lab::Answer start(int node, const Core::Command &command) override;
     ProbeOutputs probeOutputs(int node) override;
+
+private:
     std::pair<QByteArray, QByteArray> configurationChange() override;
 
     Lab::Office::Cluster m_office;

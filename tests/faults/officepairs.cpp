@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/officepairs.h"
 
+#include "officetools/pvefiles.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -49,6 +51,7 @@ QList<PairFault> officeFaultsOfNode(const Lab::World &world, int node)
         {u"bmc"_s, node, u"power-cut NODE --with-bmc"_s, u"boot NODE"_s},
         {u"suspend"_s, node, u"pool-suspend NODE"_s, u"clear-faults NODE"_s},
         {u"pool"_s, node, u"pool-recreate NODE"_s},
+        {u"wipe"_s, node, u"wipe NODE"_s},
         {u"start"_s, node, u"guest-start-fails GUEST PEER"_s, u"clear-faults PEER"_s},
         {u"volume"_s, node, u"original-destroy GUEST"_s},
         {u"rollback"_s, node, u"guest-rollback GUEST"_s},
@@ -90,9 +93,39 @@ std::optional<std::string> OfficePairs::apply(const std::vector<std::string> &ev
     m_guestWrites.observe();
     if (event.front() == "guest-rollback")
         m_guestWrites.giveUpWritesOnItsNode(std::stoi(event.back()));
-    std::optional<std::string> refusal = OfficeCluster::apply(event);
+    std::optional<std::string> refusal;
+    if (event.front() == "wipe")
+        m_replacement.wipe(nodeNumber(NodeName(QString::fromStdString(event.back()))));
+    else if (event.front() == "trust")
+        m_replacement.trustHostKey(nodeNumber(NodeName(QString::fromStdString(event.back()))));
+    else
+        refusal = OfficeCluster::apply(event);
     m_guestWrites.observe(LostWrites::Kind::GoneWithDisk);
     return refusal;
+}
+
+Lab::Answer OfficePairs::start(int node, const Command &command)
+{
+    const std::optional<Lab::Answer> answer = m_replacement.start(node, command);
+    return answer ? *answer : OfficeCluster::start(node, command);
+}
+
+ProbeOutputs OfficePairs::probeOutputs(int node)
+{
+    if (world().node(node).installed.clustered)
+        return OfficeCluster::probeOutputs(node);
+    const Lab::Answer missing{1, {}, "/etc/corosync/corosync.conf: No such file or directory\n"};
+    return {{"corosync-conf", missing},
+            {"corosync-quorum", {1, {}, "Cannot initialize CMAP service\n"}},
+            {"pve-members", Office::printed(Office::membersFile(office().host(node)))},
+            {"guest-storage", {}},
+            {"vmlist", Office::printed(Office::vmlistFile(office().host(node)))},
+            {"pve-ha", missing},
+            {"qm-list", {}},
+            {"running-guests", {}},
+            {"zfs-replicas",
+             Office::printed("volumes\t" + std::to_string(office().host(node).wall())
+                             + "\nlisted\t0\t0\n")}};
 }
 
 void OfficePairs::observe()
@@ -108,7 +141,7 @@ QList<PairFault> OfficePairs::pairFaults() const
 {
     const QString balancer
         = u"on node%1 pvesh set /cluster/options --crs "
-          "ha=static,ha-auto-rebalance=1"_s.arg(world().node(1).running() ? 1 : 2);
+          "ha=static,ha-auto-rebalance=1"_s.arg(state().node(1).memory.corosync.quorate ? 1 : 2);
     QList<PairFault> all{{u"lan"_s, 0, u"cut lan"_s, u"heal lan"_s},
                          {u"sync"_s, 0, u"cut sync"_s, u"heal sync"_s},
                          {u"quorum"_s, 0, u"power-cut quorum"_s, u"boot quorum"_s},
@@ -139,6 +172,7 @@ QString OfficePairs::whyImpossible(const PairFault &fault) const
     const Lab::Node &node = world().node(fault.node);
     const Office::Pool &pool = state().node(fault.node).pool;
     const bool isPresent = (fault.kind == u"power" && !node.mains)
+        || (fault.kind == u"wipe" && !node.installed.clustered)
         || (fault.kind == u"bmc" && !node.bmc.powered)
         || (fault.kind == u"suspend" && pool.suspended)
         || (fault.kind == u"failback" && state().shared.preferredNodes.contains(haGuestOf(node.id)))
@@ -170,6 +204,8 @@ std::string OfficePairs::stateDigest()
     for (const Office::NodeState &node : state().nodes)
         digest += std::to_string(node.pool.saved ? node.pool.saved->size() : 0)
             + (node.pool.suspended ? 's' : '-');
+    for (const Lab::Node &node : world().nodes)
+        digest += node.installed.clustered ? 'c' : '-';
     return digest;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/faults/officecluster.h"
+#include "tests/faults/officereplacement.h"
 #include "tests/faults/officewrites.h"
 
 namespace Faults
@@ -18,6 +19,7 @@ public:
     std::string stateDigest() override;
     QList<PairFault> pairFaults() const override;
     QString whyImpossible(const PairFault &fault) const override;
+    std::chrono::seconds longestRetry() const override { return std::chrono::minutes(35); }
     int homeOf(int guest) const override;
     QString migrationTo(int node) const override;
     QList<ManualStep> stepsAskedBy(const QString &sentence, const Core::Problem &problem) override;
@@ -34,8 +36,14 @@ public:
 
 private:
     std::optional<std::string> apply(const std::vector<std::string> &event) override;
+    Lab::Answer start(int node, const Core::Command &command) override;
+    ProbeOutputs probeOutputs(int node) override;
     void observe() override;
+    QList<ManualStep> replacementStepsAskedBy(const QString &sentence);
+    QList<ManualStep> takeoversBeforeReplacement();
 
+    int m_offForTakeovers = 0; // a reinstalled node
+    OfficeReplacement m_replacement{office()};
     OfficeWrites m_guestWrites{office().state()};
     std::set<int> m_parked; // HA has left them stopped, so only a person starts them
 };

@@ -125,7 +125,9 @@ bool officePowerVerbHolds(const Verb &verb, const Lab::World &before, const Lab:
     case ShutDownNode:
         return node.stage == Lab::Stage::Off;
     case StopBoth:
-        return std::ranges::count(now.nodes, Lab::Stage::Off, &Lab::Node::stage) == 2;
+        return std::ranges::all_of(now.nodes, [](const Lab::Node &one) {
+            return one.stage == Lab::Stage::Off || !one.installed.clustered;
+        });
     case UpdateNodes:
         return std::ranges::count(now.nodes, std::string(Office::newKernel), &Lab::Node::kernel)
             == 2;

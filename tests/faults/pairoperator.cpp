@@ -105,9 +105,9 @@ bool PairOperator::run(const ActionPlan &plan, Losses losses, const Fault &fault
     const ActionResult result = console.runJob(plan);
     const bool isDone = result.outcome.kind == OutcomeKind::Done;
     m_judge.tell((isDone ? u"  done "_s : u"  not done: "_s) + result.text());
-    if (!isDone)
+    if (!isDone && !result.text().isEmpty()) // a console that was killed has said nothing
         m_failed.insert(title, result.text());
-    else if (plan.verb)
+    else if (isDone && plan.verb)
         m_failed.clear();
     if (isDone && plan.verb && !hasTakenEffect(*plan.verb))
         m_judge.complain(u"done"_s, u"“%1” is Done, but has not taken effect"_s.arg(title));
@@ -133,14 +133,13 @@ bool PairOperator::follow(const QString &sentence, const Problem &problem, Losse
 {
     for (const ManualStep &step : m_site.stepsAskedBy(sentence, problem)) {
         if (!step.plan) {
-            if (!step.givesUp.isEmpty() && losses == Losses::Declined)
-                continue;
             m_judge.operatorActs();
             m_judge.tell(u"reads “%1”"_s.arg(sentence));
-            m_judge.confirmLoss(step.givesUp);
             type(step.events);
             return true;
         }
+        if (step.isDemanded && run(*step.plan, Losses::Confirmed))
+            return true;
         const bool answersRefusal = problem.title.isEmpty();
         if (answersRefusal ? run(*step.plan, losses) : tryPlan(*step.plan, problem, losses))
             return true;

@@ -105,12 +105,15 @@ void PairRun::endUnattended()
         m_operator.type(fault.ends);
     }
     m_cluster.pass(2 * clusterSettlesWithin);
+    for (const Lab::Time end = m_cluster.now() + m_site.longestRetry();
+         m_judge.hasOpenAlerts() && m_cluster.now() < end;)
+        m_cluster.pass(clusterSettlesWithin);
     m_judge.conclude();
 }
 
 ActionPlan PairRun::prepareRestoration(int node)
 {
-    m_cluster.pass(clusterSettlesWithin);
+    m_cluster.pass(m_faults.last().settles);
     m_operator.type(u"boot %1; power-off %1; wait 10"_s.arg(nodeName(node).text()));
     Verb verb{VerbKind::RestoreNode, nodeName(node)};
     for (const GuestView &guest : m_operator.openConsole().guests) {

@@ -34,7 +34,7 @@ struct LostWrites {
 struct ManualStep {
     QString events = {};
     std::optional<Core::ActionPlan> plan = {};
-    QList<int> givesUp = {}; // the guests whose writes the sentence says that the events lose
+    bool isDemanded = false; // by a procedure that offers nothing else, so he confirms its loss
 };
 
 // What the pairs need to know about one kind of cluster. The faults and the writes come from the
@@ -48,6 +48,10 @@ public:
     virtual QList<PairFault> pairFaults() const = 0; // as they would happen now
     virtual QString whyImpossible(const PairFault &fault) const = 0; // now; empty if it can occur
 
+    virtual std::chrono::seconds longestRetry() const
+    {
+        return {};
+    } // of the cluster, after a fault
     virtual int homeOf(int guest) const = 0;
     virtual QString migrationTo(int node) const = 0; // the events that move an HA guest there
 

@@ -23,7 +23,8 @@ const QStringList regressions{
     u"article-(drbd-disk1|power2-drbd|quorum-wipe1|memory2-power1)-operator"_s,
     u"article-restore-(1-0-survivor|1-3-move|2-2-console)"_s,
     u"office-(bmc1-pool2|lan-sync|local1-power1|power1-quorum|start1-power1|stop1-pool1)-operator"_s,
-    u"office-(local1-power1|migrate1-power1|power1-rollback1|balancer-power2)-unattended"_s,
+    u"office-(power1-wipe2|wipe1-rollback1)-operator"_s,
+    u"office-(local1-power1|migrate1-power1|power1-rollback1|wipe2-balancer)-unattended"_s,
     u"office-restore-(1-3-move|2-4-survivor)"_s};
 
 std::unique_ptr<PairSite> makeSite(const QString &cluster)

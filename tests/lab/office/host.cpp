@@ -50,7 +50,7 @@ bool Host::canWrite() const
 
 bool Host::reachesPeer() const
 {
-    return peer().machine().running() && drbdPath(world());
+    return peer().machine().running() && peer().machine().installed.clustered && drbdPath(world());
 }
 
 void Host::after(Time delay, const std::function<void()> &action) const

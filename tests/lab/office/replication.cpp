@@ -6,6 +6,7 @@
 #include "render/text.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace Lab::Office
 {
@@ -108,8 +109,9 @@ struct JobRun {
         sendVolume(host, volumes[index]);
         if (index + 1 < volumes.size())
             return send(index + 1);
-        state().lastSync = stamp;
-        keepOnly(host, snapshot);
+        // After a failover, the job does not know its base, which stays until the next run.
+        if (std::exchange(state().lastSync, stamp) != 0)
+            keepOnly(host, snapshot);
         host.after(1s, [run = *this] {
             if (run.host.reachesPeer())
                 run.keepOnly(run.host.peer(), run.snapshot);

@@ -84,6 +84,8 @@ void bootSystem(Host host)
     host.memory().corosyncHeld = true;
     startUnit(host, "pve-cluster");
     startUnit(host, "watchdog-mux");
+    if (!host.machine().installed.clustered)
+        return;
     const auto isReleased = [host, limit = host.now() + 300s] {
         return host.now() >= limit
             || host.cluster().simulation().readFile(host.name(), corosyncDropIn).empty();
@@ -96,6 +98,17 @@ void bootSystem(Host host)
         host.when([host] { return host.canWrite(); }, [host] { startBootGuests(host); });
     };
     host.after(3s, [=] { host.when(isReleased, startCluster); });
+}
+
+void joinCluster(Host host)
+{
+    host.machine().installed.clustered = true;
+    host.memory().corosyncHeld = false;
+    host.local().staleFiles = host.state().shared;
+    for (const std::string unit : unitNames) {
+        if (unit != "corosync-qdevice")
+            startUnit(host, unit);
+    }
 }
 
 void shutDownSystem(Host host, Halt halt, const std::function<void()> &then)

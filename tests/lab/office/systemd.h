@@ -14,5 +14,6 @@ inline constexpr std::array unitNames{"pve-cluster",      "watchdog-mux", "coros
 void startUnit(Host host, const std::string &unit);
 void stopUnit(Host host, const std::string &unit); // an HA daemon exits later
 void bootSystem(Host host);
+void joinCluster(Host host); // `pvecm add` on a reinstalled node, which leaves out the QDevice
 void shutDownSystem(Host host, Halt halt, const std::function<void()> &then);
 } // namespace Lab::Office

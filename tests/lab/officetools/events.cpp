@@ -23,6 +23,12 @@ struct OfficeEvent {
     void (*apply)(const Invocation &call);
 };
 
+// A reinstalled node does not know the guests.
+int guestOf(const Invocation &call)
+{
+    return std::stoi(call.at(1));
+}
+
 void addGuestDisk(const Invocation &call)
 {
     GuestConfig &guest = call.host.guest(call.guest(1));
@@ -146,15 +152,17 @@ constexpr OfficeEvent officeEvents[]{
     {"guest-add-disk ID", addGuestDisk},
     {"guest-add-unreplicated-disk ID", addUnreplicatedDisk},
     {"guest-replicate-disks ID",
-     [](const Invocation &call) { call.host.guest(call.guest(1)).unreplicatedDisks.clear(); }},
+     [](const Invocation &call) {
+         call.host.state().shared.guests.at(guestOf(call)).unreplicatedDisks.clear();
+     }},
     {"guest-rollback ID", rollBack},
     {"guest-snapshot ID", takeUserSnapshot},
     {"guest-start-fails ID NODE",
-     [](const Invocation &call) { call.host.local().failingStarts.insert(call.guest(1)); }},
+     [](const Invocation &call) { call.host.local().failingStarts.insert(guestOf(call)); }},
     {"guest-stop ID", [](const Invocation &call) { killGuest(call.host, call.guest(1)); }},
     {"ha-prefer ID NODE",
      [](const Invocation &call) {
-         call.host.state().shared.preferredNodes[call.guest(1)] = call.node(2);
+         call.host.state().shared.preferredNodes[guestOf(call)] = call.node(2);
      }},
     {"original-destroy ID", destroyOriginal},
     {"pool-full NODE", [](const Invocation &call) { call.host.local().pool.full = true; }},
@@ -197,7 +205,8 @@ std::optional<std::string> typeCommand(const Invocation &call)
 
 std::optional<std::string> applyEvent(Cluster &cluster, Words words)
 {
-    const Invocation call{cluster.host(1), words};
+    const Invocation call{cluster.host(cluster.host(1).machine().installed.clustered ? 1 : 2),
+                          words};
     if (call.at(0) == "on")
         return typeCommand(call);
     if (has(machineEvents, call.at(0))) {
