@@ -72,7 +72,7 @@ private slots:
         QVERIFY(logText(onlyCopy.consequence).contains(u"node2 has the only copy"));
         for (const Problem &problem : office.problems()) {
             if (problem.guest == 200)
-                QCOMPARE(problem.remedy, Remedy::None);
+                QCOMPARE(problem.remedy, Remedy::TakeOver);
         }
         for (const VerbKind kind : {VerbKind::StartGuest, VerbKind::Migrate, VerbKind::Replicate}) {
             const QString refusal = office.run(office.cluster.plan({.kind = kind, .vmid = 200}));

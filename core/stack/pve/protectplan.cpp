@@ -233,9 +233,10 @@ void addReplicaDeletion(ProtectDraft &draft, const GuestView &guest)
     if (const Expected<void> healthy = isOriginalHealthy(draft.snapshot); !healthy)
         draft.block("protect.original", healthy.error().what);
     requireOriginals(draft.plan, guest.id, draft.snapshot);
-    draft.warn("protect.replica",
-               Message::tr("The replica of %1 on %2 will be deleted. Its disks on %3 are kept",
-                           {guestName(guest), draft.peerOf(guest).text(), guest.home.text()}));
+    if (!draft.plan.blocked())
+        draft.warn("protect.replica",
+                   Message::tr("The replica of %1 on %2 will be deleted. Its disks on %3 are kept",
+                               {guestName(guest), draft.peerOf(guest).text(), guest.home.text()}));
     draft.requireTypedName(QString::number(draft.verb.vmid));
     adviseSavingWrites(draft.plan, guest.id, draft.snapshot);
     Step step = deleteJobStep(plannedJobOf(draft, guest));
