@@ -187,7 +187,9 @@ private slots:
     void aCapturedReplicaIsReproduced_data()
     {
         QTest::addColumn<QString>("events");
-        const QString resumed = u"on node2 pvesr enable 101-0; wait 100; "_s;
+        // Only the second run removes the snapshot from before the failover.
+        const QString resumed
+            = u"on node2 pvesr enable 101-0; wait 100; on node2 pvesr schedule-now 101-0; wait 100; "_s;
         QTest::newRow("failover") << QString();
         QTest::newRow("current") << resumed;
         QTest::newRow("missing") << QString(resumed + u"replica-destroy 101"_s);

@@ -98,6 +98,16 @@ private slots:
         QCOMPARE(office.cluster.troubles(), QStringList());
     }
 
+    void aRestorationWaitsUntilHaHasGivenUp()
+    {
+        FailedOffice office(
+            Watched::No, u"wait 100; guest-add-unreplicated-disk 101; wait 10; power-off node1"_s);
+        while (office.cluster.state().shared.guests.at(files).node == 1)
+            office.cluster.pass(1s);
+        QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
+        QVERIFY(hasRunOnAllItsWrites(office));
+    }
+
     void afterPowerOnItIsTakenOverWithoutALoss_data() { addObstacles(); }
 
     void afterPowerOnItIsTakenOverWithoutALoss()

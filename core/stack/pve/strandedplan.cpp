@@ -37,6 +37,16 @@ Step setHaStateStep(const StrandedDraft &draft, Message title, const CopyEffects
                          haRequestTimeout);
 }
 
+Expected<void> checkHaHasGivenUp(int id, const ClusterSnapshot &snapshot)
+{
+    const HaService *service = serviceOf(id, snapshot);
+    if (!service || service->state == ServiceState::Failed
+        || service->state == ServiceState::Disabled)
+        return {};
+    return conditionNotMetError(
+        Message::tr("%1 is %2, not stopped", {QString::number(id), word(*service)}));
+}
+
 // The manager follows a configuration that has moved only while the service is stopped.
 void addHaPreparation(StrandedDraft &draft)
 {
@@ -46,9 +56,8 @@ void addHaPreparation(StrandedDraft &draft)
     if (checkArmed(draft.plan, draft.snapshot))
         return;
     const HaService &service = *draft.guest.service;
-    if (service.state != ServiceState::Failed && service.state != ServiceState::Disabled)
-        return draft.block("service.state",
-                           Message::tr("%1 is %2, not stopped", {draft.name(), word(service)}));
+    if (const Expected<void> stopped = checkHaHasGivenUp(draft.guest.id, draft.snapshot); !stopped)
+        return draft.block("service.state", stopped.error().what);
     checkHaTarget(draft.plan, draft.holder(), draft.snapshot);
     if (const PveHaRule *ban = findBanningRule(service.name, draft.holder(), *status))
         draft.block("service.rule",
@@ -199,6 +208,10 @@ Step returnToDisksStep(const GuestView &guest, const NodeName &holder)
          .preview = u"binomectl guest CLUSTER take-over %1"_s.arg(guest.id),
          .timeout = 13h,
          .isSkippable = true},
-        [planReturn](Shell &shell) { return runNested(shell, planReturn); });
+        [planReturn, id = guest.id](Shell &shell) {
+            // Each start of HA waits five minutes for a missing volume.
+            return awaitConditionWithin(shell, std::bind_front(checkHaHasGivenUp, id), 30min)
+                .and_then([&] { return runNested(shell, planReturn); });
+        });
 }
 } // namespace Core

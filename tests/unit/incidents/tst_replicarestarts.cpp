@@ -113,7 +113,7 @@ private slots:
                                  {.guest = u"102"_s, .from = down}}};
         noteReplicaRestarts(record);
         QCOMPARE(logText(record.dataLossDetail).section(u'.', 0, 0),
-                 u"2 guests restarted on data up to 14 min old"_s);
+                 u"2 guests restarted on data up to 14 min old (100, 101)"_s);
     }
 };
 

@@ -179,7 +179,7 @@ private:
 
 Fate fateInPlan(const ActionPlan &plan)
 {
-    if (plan.blocked())
+    if (plan.blocked() || plan.confirmation.expected.endsWith(u"without start"))
         return Fate::StaysDown;
     const auto isDoubt = [](const Finding &finding) {
         return logText(finding.text).contains(u"may not start on");
