@@ -23730,7 +23730,7 @@
     </message>
     <message>
         <source>These guests restarted on their replicas: %1</source>
-        <translation>Ces VM ont redémarré sur leurs réplicas : %1</translation>
+        <translation>Ces VM ont redémarré sur leurs réplicas&#xa0;: %1</translation>
     </message>
     <message>
         <source>%1 lacks a disk of it</source>
@@ -23738,7 +23738,7 @@
     </message>
     <message>
         <source>%1. Keep its replication job, and start it there with “binomectl guest CLUSTER take-over %2”</source>
-        <translation>%1. Conservez sa tâche de réplication, et démarrez-la sur ce nœud avec « binomectl guest CLUSTER take-over %2 »</translation>
+        <translation>%1. Conservez sa tâche de réplication, et démarrez-la sur ce nœud avec «&#xa0;binomectl guest CLUSTER take-over %2&#xa0;»</translation>
     </message>
     <message>
         <source>Only %1 has the latest writes of %2</source>
@@ -23750,7 +23750,7 @@
     </message>
     <message>
         <source>Data loss: expected for %1, because a replica lacks the writes since the last replication</source>
-        <translation>Perte de données : attendue pour %1, car un réplica n’a pas les écritures faites depuis la dernière réplication</translation>
+        <translation>Perte de données&#xa0;: attendue pour %1, car un réplica n’a pas les écritures faites depuis la dernière réplication</translation>
     </message>
 </context>
 <context>

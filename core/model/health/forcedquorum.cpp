@@ -43,6 +43,22 @@ bool isQdeviceStopped(const Machine &node)
     return self && !(self->qdevice && self->qdevice->registered && self->qdevice->alive);
 }
 
+void offerVotesAfterForcedQuorum(Problems &problems, const ClusterSnapshot &snapshot)
+{
+    const Machine *node = firstOf(snapshot.machines, [](const Machine &machine) {
+        const CorosyncQuorum *quorum = freshFact(machine, machine.corosync);
+        return quorum && quorum->qdevice && quorum->qdevice->votes == 0 && isQdeviceStopped(machine)
+            && !isQuorumForced(machine);
+    });
+    for (Problem &problem : problems) {
+        if (!node || problem.specificCode != u"corosync.thirdvote")
+            continue;
+        problem.remedy = Remedy::RestoreVotes;
+        problem.node = node->name;
+        problem.nextStep = Message::tr("Restore the votes on %1", {node->name.text()});
+    }
+}
+
 std::optional<Problem> forcedQuorumProblem(const ClusterSnapshot &snapshot)
 {
     const Machine *node = firstOf(snapshot.machines, isQuorumForced);

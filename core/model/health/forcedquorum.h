@@ -17,4 +17,6 @@ bool isQuorumForced(const Machine &node);
 bool isQdeviceStopped(const Machine &node);
 
 std::optional<Problem> forcedQuorumProblem(const ClusterSnapshot &snapshot);
+// The return of the peer ends a forced quorum, but leaves the QDevice stopped and without votes.
+void offerVotesAfterForcedQuorum(Problems &problems, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -10,6 +10,7 @@
 #include "core/model/health/diskproblems.h"
 #include "core/model/health/failoverproblems.h"
 #include "core/model/health/fitproblems.h"
+#include "core/model/health/forcedquorum.h"
 #include "core/model/health/guestproblems.h"
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/lostguests.h"
@@ -127,6 +128,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
     countGuestsOfLostNodes(problems, m_guests, snapshot);
     addResourceDependencies(problems, m_guests, snapshot);
     addDefaultFixes(problems);
+    offerVotesAfterForcedQuorum(problems, snapshot);
     adviseFailoverFromLostPools(problems, m_failures);
     offerPromotions(problems, m_replication, snapshot);
     guardAdviceOnReplicas(problems, m_guests, snapshot);
