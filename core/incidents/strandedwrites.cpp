@@ -43,7 +43,7 @@ StrandedWrites::News StrandedWrites::observe(const ClusterView &view)
     News news;
     for (const GuestView &guest : view.guests) {
         if (const auto known = m_guests.constFind(guest.id); known != m_guests.cend()) {
-            const StrandedGuest last = *known;
+            const StrandedGuest &last = *known;
             const bool runs = !guest.hosts.isEmpty();
             const bool isOverwritten = !runs && isHolderOverwritten(last, snapshot);
             if (runs && last.cannotStart

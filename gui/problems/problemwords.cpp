@@ -111,10 +111,18 @@ QString acceptanceSentence(const Core::Acceptance &acceptance)
 
 namespace
 {
+QString resetRemedyText(int guest)
+{
+    return Core::isIdFromGuestName(guest) ? ProblemWords::tr("Clean up…")
+                                          : ProblemWords::tr("Reset %1…").arg(guest);
+}
+
 QString copyRemedyText(const Core::Problem &problem)
 {
     if (problem.remedy == Core::Remedy::StartOlderCopy)
         return ProblemWords::tr("Start from the older copy…");
+    if (problem.remedy == Core::Remedy::TakeOver)
+        return ProblemWords::tr("Take over…");
     if (problem.remedy == Core::Remedy::DisableGuest)
         return ProblemWords::tr("Keep it stopped…");
     if (problem.remedy == Core::Remedy::Disconnect)
@@ -157,9 +165,7 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::RepairSplitBrain:
         return ProblemWords::tr("Repair…");
     case Core::Remedy::ResetService:
-        return Core::isIdFromGuestName(problem.guest)
-            ? ProblemWords::tr("Clean up…")
-            : ProblemWords::tr("Reset %1…").arg(problem.guest);
+        return resetRemedyText(problem.guest);
     case Core::Remedy::StartGuest:
     case Core::Remedy::StartCluster:
         return ProblemWords::tr("Start…");
@@ -168,9 +174,8 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::Disconnect:
     case Core::Remedy::Demote:
     case Core::Remedy::Promote:
-        return copyRemedyText(problem);
     case Core::Remedy::TakeOver:
-        return ProblemWords::tr("Take over…");
+        return copyRemedyText(problem);
     case Core::Remedy::Unfreeze:
         return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:

@@ -4,6 +4,7 @@
 
 #include "core/setup/setupspec.h"
 #include "office/systemd.h"
+#include "officetools/nodefiles.h"
 #include "officetools/pvefiles.h"
 #include "officetools/tools.h"
 #include "tests/faults/labprobes.h"

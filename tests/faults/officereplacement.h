@@ -4,6 +4,7 @@
 
 #include "core/setup/survey.h"
 #include "office/cluster.h"
+#include "render/text.h"
 
 namespace Faults
 {

@@ -4,6 +4,7 @@
 
 #include "core/action/run/nestedplan.h"
 #include "core/action/steps/expectations.h"
+#include "core/action/steps/testedstep.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/savedwrites.h"

@@ -56,7 +56,7 @@ struct DegradedNode : ProbedPair {
     {
         QByteArray guids = "\t  70  DEGRADED  0  0  0\n";
         QByteArray paths = "\t  mirror-0  DEGRADED  0  0  0\n";
-        for (char member = 0; member < rows.size(); ++member) {
+        for (qsizetype member = 0; member < rows.size(); ++member) {
             guids += "\t    " + QByteArray::number(71 + member) + "  " + rows[member] + '\n';
             paths += "\t    /dev/sd" + QByteArray(1, char('a' + member)) + "3  " + rows[member]
                 + '\n';
