@@ -22,6 +22,7 @@ struct SshTimes {
     std::chrono::milliseconds login{40'000};
     std::chrono::milliseconds keepalive{5'000}; // idle time before a keepalive is sent
     std::chrono::milliseconds silence{20'000}; // idle time before the connection counts as lost
+    std::chrono::milliseconds boot{180'000}; // see BootingLogin
 };
 
 // The address and user to log in with. Contains no secret.
@@ -32,6 +33,7 @@ struct SshEndpoint {
     QString user = QStringLiteral("root");
     QString identityFile; // if empty, the agent and the default keys are used
     bool withoutAgent = false; // the agent's keys used up the server's allowed attempts
+    bool withoutPassword = false; // see BootingLogin
     QString knownHostsFile; // if empty, Binôme's own file is used
     std::shared_ptr<const SshEndpoint> jump; // null for a direct connection
     bool legacyAlgorithms = false; // also SHA-1 signatures, old key exchanges, short RSA keys

@@ -125,6 +125,8 @@ SshLogin::Outcome SshLogin::tryOfferedMethods()
         if (method != SSH_AUTH_METHOD_PUBLICKEY && m_endpoint.settings
             && keyFormatAdvice(m_endpoint.identityFile))
             break;
+        if (method != SSH_AUTH_METHOD_PUBLICKEY && m_endpoint.withoutPassword)
+            break;
         if (const Outcome outcome = (this->*attempt)(); outcome != Outcome::Denied)
             return outcome;
     }

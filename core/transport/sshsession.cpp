@@ -58,7 +58,8 @@ Error jumpHostError(const SshEndpoint &machine, Error error)
 } // namespace
 
 SshSession::SshSession(SshEndpoint endpoint)
-    : m_initialEndpoint(std::move(endpoint)), m_endpoint(withEndpointDefaults(m_initialEndpoint))
+    : m_initialEndpoint(std::move(endpoint)), m_endpoint(withEndpointDefaults(m_initialEndpoint)),
+      m_booting(m_endpoint.times.boot, !m_endpoint.identityFile.isEmpty())
 {
 }
 
@@ -141,6 +142,8 @@ void SshSession::startWorker()
     m_traffic = std::make_shared<SshTraffic>();
     auto *thread = new QThread;
     thread->setObjectName(QStringLiteral("ssh ") + m_endpoint.machine.text());
+    m_endpoint.withoutPassword = m_booting.beginAttempt();
+    m_question.reset();
     m_worker = new SshWorker(m_endpoint, m_control, m_traffic);
     m_worker->moveToThread(thread);
     connect(m_worker, &QObject::destroyed, thread, &QThread::quit, Qt::DirectConnection);
@@ -168,14 +171,19 @@ void SshSession::connectWorkerSignals(SshWorker *worker)
             }));
     connect(worker, &SshWorker::secretAsked, this,
             current([this](const SecretQuestion &pendingQuestion) {
+                m_question = pendingQuestion;
                 setState(NeedsAnswer);
                 emit secretAsked(pendingQuestion);
             }));
     connect(worker, &SshWorker::answered, this, current([this] { setState(Connecting); }));
     connect(worker, &SshWorker::agentExhaustedAttempts, this,
             current([this] { connectWithoutAgent(); }));
-    connect(worker, &SshWorker::ready, this, current([this] { setState(Ready); }));
-    connect(worker, &SshWorker::failed, this, current([this](const Error &error) { fail(error); }));
+    connect(worker, &SshWorker::ready, this, current([this] {
+                m_booting.noteLoggedIn();
+                setState(Ready);
+            }));
+    connect(worker, &SshWorker::failed, this,
+            current([this](const Error &error) { onWorkerFailed(error); }));
     connect(worker, &SshWorker::updatesPosted, this,
             current([this](const QList<SshJobUpdate> &jobUpdates, bool grew) {
                 take(jobUpdates, grew);
@@ -303,6 +311,8 @@ void SshSession::answerSecret(quint64 id, const std::optional<QString> &secret)
 {
     if (m_jump)
         m_jump->answerSecret(id, secret);
+    if (secret && m_question && m_question->id == id && m_question->kind != SecretKind::Passphrase)
+        m_booting.notePasswordSent();
     if (m_control)
         m_control->answer(id, secret ? std::optional(secret->toUtf8()) : std::nullopt);
 }
@@ -317,8 +327,20 @@ qint64 SshSession::bytesSent() const
     return m_traffic ? m_traffic->sent.load() : 0;
 }
 
-void SshSession::fail(const Error &error)
+// A declined host key or passphrase would be asked for again.
+void SshSession::onWorkerFailed(const Error &error)
 {
+    const bool wasAskedForPassword = m_question && m_question->kind != SecretKind::Passphrase;
+    const bool isKeyRefused = wasAskedForPassword
+        ? error.kind == ErrorKind::Cancelled
+        : error.kind == ErrorKind::AuthRefused && !m_question;
+    fail(error, isKeyRefused && m_booting.retriesRefusedKey());
+}
+
+void SshSession::fail(const Error &error, bool mayRetry)
+{
+    if (isTransient(error.kind))
+        m_booting.noteUnreachable();
     releaseWorker();
     if (m_jump) {
         m_jump->disconnect(this);
@@ -326,7 +348,7 @@ void SshSession::fail(const Error &error)
     }
     m_error = error;
     m_endpoint.withoutAgent = m_endpoint.withoutAgent && isTransient(error.kind);
-    setState(isTransient(error.kind) ? TransportState::Lost : TransportState::Refused);
+    setState(mayRetry || isTransient(error.kind) ? TransportState::Lost : TransportState::Refused);
     endStreams(error);
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/transport/bootinglogin.h"
 #include "core/transport/questions.h"
 #include "core/transport/sshendpoint.h"
 #include "core/transport/transport.h"
@@ -25,7 +26,8 @@ struct SshTraffic;
 // An SSH connection to one machine, through the endpoint's jump hosts if it has any. Each open()
 // makes one connection in its own thread. The only retry is a single one without the agent, if its
 // keys used up the server's attempts. Main thread.
-// The state becomes Lost after Unreachable and Timeout, which are worth retrying later. It becomes
+// The state becomes Lost after Unreachable and Timeout, which are worth retrying later, and after
+// a refusal by a machine that may be booting. It becomes
 // Refused after errors that the user must resolve: AuthRefused, HostKeyChanged, Refused (no common
 // algorithm), Storage (known hosts), Cancelled (a prompt was declined). See lastError(). The
 // prompts of a jump host's login are also emitted here.
@@ -70,13 +72,16 @@ private:
     void onJumpHostStateChanged(TransportState state);
     void connectOver(const std::shared_ptr<OwnedSocket> &socket);
     void tunnelTo(SshSession *inner);
-    void fail(const Error &error);
+    void onWorkerFailed(const Error &error);
+    void fail(const Error &error, bool mayRetry = false);
     void setState(TransportState state);
     void releaseWorker();
     void endStreams(const Error &error);
 
     const SshEndpoint m_initialEndpoint;
     SshEndpoint m_endpoint; // m_initialEndpoint, completed from the OpenSSH configuration
+    BootingLogin m_booting;
+    std::optional<SecretQuestion> m_question; // the latest one of this hop
     std::unique_ptr<QObject> m_lookup; // receives the result of a running lookup
     TransportState m_state = TransportState::Closed;
     std::optional<Error> m_error;

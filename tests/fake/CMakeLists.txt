@@ -14,5 +14,5 @@ pkg_check_modules(LIBSSH REQUIRED IMPORTED_TARGET libssh)
 find_package(Threads REQUIRED)
 binome_test_folder(fake WAITS LIBS binome_core PkgConfig::LIBSSH Threads::Threads SOURCES ${fake_sources}
     POSIX_ONLY tst_oldservers tst_sshexec tst_sshhostkeys tst_sshjump tst_sshkeys tst_sshlogin tst_sshslots
-        tst_sshaliases tst_sshpeers tst_sshpolicy tst_watcherlink)
+        tst_sshaliases tst_sshboot tst_sshpeers tst_sshpolicy tst_watcherlink)
 add_dependencies(fake_tests binomectl)
