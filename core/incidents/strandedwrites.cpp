@@ -4,6 +4,7 @@
 
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/savedwrites.h"
+#include "core/model/health/zfscopies.h"
 
 #include <algorithm>
 
@@ -28,6 +29,15 @@ bool isHolderOverwritten(const StrandedGuest &stranded, const ClusterSnapshot &s
         && lastKnownRunOf(stranded.guest, machineOf(snapshot, stranded.home), stranded.holder).last;
 }
 
+bool hasHolderLostVolumes(const StrandedGuest &stranded, const ClusterSnapshot &snapshot)
+{
+    return !stranded.mayHaveLostWrites
+        && std::ranges::any_of(zfsCopiesOf(snapshot), [&stranded](const VolumeCopies &volume) {
+               return volume.guests.contains(stranded.guest)
+                   && volume.on(stranded.holder).isMissing;
+           });
+}
+
 bool hasSavedCopyOn(const NodeName &node, int guest, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(savedWritesOf(snapshot), [&](const SavedWrites &saved) {
@@ -45,7 +55,8 @@ StrandedWrites::News StrandedWrites::observe(const ClusterView &view)
         if (const auto known = m_guests.constFind(guest.id); known != m_guests.cend()) {
             const StrandedGuest &last = *known;
             const bool runs = !guest.hosts.isEmpty();
-            const bool isOverwritten = !runs && isHolderOverwritten(last, snapshot);
+            const bool isOverwritten = !runs
+                && (isHolderOverwritten(last, snapshot) || hasHolderLostVolumes(last, snapshot));
             if (runs && last.cannotStart
                 && (last.mayHaveLostWrites || guest.hosts.contains(last.home)))
                 news.losses << lossOfStrandedGuest(RanOnOlderCopy, last, guest);

@@ -21,7 +21,7 @@ CopyEffects CopyEffects::promotes(const QString &volume, const NodeName &on)
 
 CopyEffects CopyEffects::demotes(const QString &volume, const NodeName &on)
 {
-    return only({CopyEffectKind::Returns, on, {.volumes = {volume}}});
+    return only({CopyEffectKind::Demotes, on, {.volumes = {volume}}});
 }
 
 CopyEffects CopyEffects::startsWaiting(const NodeName &on)

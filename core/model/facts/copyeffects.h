@@ -17,6 +17,7 @@ enum class CopyEffectKind : quint8 {
     FailsOver, // the same after a fence or a power command, which must stay possible
     Reconnects, // the replication resumes between the nodes as they are
     Returns, // the node boots or rejoins, and the replication resumes
+    Demotes, // the node next connects as a Secondary, as it does after a restart
     Replicates, // a ZFS job or a migration overwrites the copy on the node without the guest
     Pauses, // ZFS jobs no longer run by themselves
     Protects, // saves the node's writes, or keeps the replication from erasing them
@@ -46,7 +47,6 @@ public:
     static CopyEffects erases(const NodeName &node, const CopyScope &scope = {});
     static CopyEffects starts(const QList<int> &guests, const NodeName &on);
     static CopyEffects promotes(const QString &volume, const NodeName &on);
-    // The node next connects as a Secondary, as it does after a restart.
     static CopyEffects demotes(const QString &volume, const NodeName &on);
     static CopyEffects startsWaiting(const NodeName &on = {});
     static CopyEffects evacuates(const NodeName &node);

@@ -110,7 +110,8 @@ void offerProtection(Problem &problem, const WriteLoss &loss, const QList<Volume
     });
     const QList<Argument> args{MessageList{std::move(warning)}, MessageList{lossText(loss)}};
     problem.resource = resourceOf(loss.volume);
-    if (volume.on(loss.node).isMissing) {
+    const NodeCopy &lost = volume.on(loss.node);
+    if (lost.isMissing && lost.reconnection != Reconnection::HidesLoss) {
         problem.remedy = guest ? Remedy::DisableGuest : Remedy::None;
         problem.guest = guest ? guest->id : problem.guest;
         problem.nextStep = Message::tr("%1. %2. First keep %3 stopped",

@@ -150,6 +150,12 @@ NodeCopy nodeCopyOf(const DrbdCopy &copy, const DrbdCopy &other, const Replicati
     if (!copy.isFresh && !other.isFresh && kindOf(snapshot).hasFenceDomain() && copy.last
         && copy.last->disk == DiskState::UpToDate && !isConnected(connectionOf(*copy.last)))
         result.servedBy = copy.node;
+    if (copy.isFresh && hasReplacedDiskOfLoneWriter(copy.node, view, snapshot))
+        return {.node = copy.node,
+                .isMissing = true,
+                .reconnection = other.connection() == DrbdConnection::StandAlone
+                    ? Reconnection::HidesLossOnRequest
+                    : Reconnection::HidesLoss};
     if (result.ownWrites == OwnWrites::None)
         return result;
     if (copy.last && !copy.isMissing && !isConnected(connectionOf(*copy.last))

@@ -57,25 +57,40 @@ bool wasSeenToFailConnected(const Machine &node, const ReplicationView &view, co
         && std::abs(node.contact.since->secsTo(apart.since)) <= toleranceSeconds;
 }
 
-// Compares two times of the peer's clock. A dead node is dropped after the token and the consensus
-// timeouts, so an earlier loss of the replication link shows as a longer interval.
-bool leftClusterWithConnection(const NodeName &node, const NodeName &peer, const Apart &apart,
-                               const ClusterSnapshot &snapshot)
+// How long the node stayed in the cluster after DRBD had lost it, by the peer's clock. A dead node
+// is dropped after the token and the consensus timeouts.
+struct Departure {
+    std::chrono::milliseconds afterDisconnection;
+    std::chrono::milliseconds detection;
+};
+
+std::optional<Departure> departureOf(const NodeName &node, const NodeName &peer,
+                                     const QDateTime &disconnection,
+                                     const ClusterSnapshot &snapshot)
 {
     const FenceDomain *domain = freshFact(snapshot, peer, &Machine::fenceDomain);
     const Members *members = freshFact(snapshot, peer, &Machine::members);
     const Member *member = members ? firstWith(*members, &Member::name, node) : nullptr;
     if (!domain || !member || !domain->lastDeparture || domain->lastDeparture->nodeId != member->id
-        || !snapshot.configuration || apart.sinceBy != peer)
-        return false;
+        || !snapshot.configuration)
+        return std::nullopt;
     const ClusterConfig &config = *snapshot.configuration;
-    const std::chrono::milliseconds detection = domain->lastDeparture->wasRequested
-        ? 0ms
-        : config.totemToken.value_or(10s) + config.totemConsensus.value_or(2s) + 2s;
+    return Departure{.afterDisconnection
+                     = std::chrono::milliseconds(disconnection.msecsTo(domain->lastDeparture->at)),
+                     .detection = domain->lastDeparture->wasRequested
+                         ? 0ms
+                         : config.totemToken.value_or(10s) + config.totemConsensus.value_or(2s)
+                             + 2s};
+}
+
+bool leftClusterWithConnection(const NodeName &node, const NodeName &peer, const Apart &apart,
+                               const ClusterSnapshot &snapshot)
+{
     // A node that has left is fenced or shut down within this time.
     constexpr auto longestFence = 60s;
-    const std::chrono::milliseconds interval(apart.since.msecsTo(domain->lastDeparture->at));
-    return interval <= detection && interval >= -longestFence;
+    const std::optional<Departure> left = departureOf(node, peer, apart.since, snapshot);
+    return left && apart.sinceBy == peer && left->afterDisconnection <= left->detection
+        && left->afterDisconnection >= -longestFence;
 }
 } // namespace
 
@@ -96,6 +111,26 @@ bool hasWrittenNothingAlone(const NodeName &node, const ReplicationView &view, c
         return false;
     return wasSeenToFailConnected(machine, view, apart)
         || leftClusterWithConnection(node, peer, apart, snapshot);
+}
+
+bool hasReplacedDiskOfLoneWriter(const NodeName &node, const ReplicationView &view,
+                                 const ClusterSnapshot &snapshot)
+{
+    const NodeName peer = peerOf(snapshot, node);
+    const DrbdResource side = view.sides.value(peer);
+    const DrbdLog *log = freshFact(snapshot, peer, &Machine::drbdLog);
+    if (!log || view.sides.value(node).disk != DiskState::Inconsistent
+        || isConnected(connectionOf(side)) || isExcludedByHandler(peer, view, snapshot))
+        return false;
+    const QList<DrbdLogEntry> entries = logEntriesForResource(side.name, side.minor, *log);
+    const auto last = std::find_if(entries.crbegin(), entries.crend(), [](const auto &entry) {
+        return entry.text.contains(u"pdsk( ") && !entry.text.contains(u"pdsk( DUnknown");
+    });
+    if (last == entries.crend() || last->peer != Role::Primary
+        || !last->text.contains(u"pdsk( UpToDate -> DUnknown"))
+        return false;
+    const std::optional<Departure> left = departureOf(node, peer, last->at, snapshot);
+    return left && left->afterDisconnection > left->detection;
 }
 
 QDateTime lastContactOfLostDisk(const ReplicationView &view, const ClusterSnapshot &snapshot)

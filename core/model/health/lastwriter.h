@@ -12,6 +12,11 @@ namespace Core
 bool hasWrittenNothingAlone(const NodeName &node, const ReplicationView &view, const Apart &apart,
                             const ClusterSnapshot &snapshot);
 
+// Whether the node's disk is now blank, although it was UpToDate at the disconnection and the node
+// then stayed in the cluster as a Primary.
+bool hasReplacedDiskOfLoneWriter(const NodeName &node, const ReplicationView &view,
+                                 const ClusterSnapshot &snapshot);
+
 // For a connected volume whose newer copy is on a lost disk: when that disk was last replicated.
 // Invalid otherwise, or if the log of the other node does not say.
 QDateTime lastContactOfLostDisk(const ReplicationView &view, const ClusterSnapshot &snapshot);

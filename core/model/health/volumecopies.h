@@ -18,6 +18,9 @@ enum class Reconnection : quint8 {
     ErasesOnRequest, // the next run of a ZFS job, which no reconnection starts
     ErasesAfterRestart, // if its node has booted or rejoined meanwhile
     Erases,
+    // They went with the copy. Once that is rebuilt, nothing shows that a stopped guest lacks them.
+    HidesLoss,
+    HidesLossOnRequest, // by a ZFS job, or by connecting a DRBD resource that stands alone
 };
 
 enum class CopyStatus : quint8 {

@@ -57,6 +57,7 @@ private:
     bool startsGuest(const GuestView &guest) const;
     void checkErasure(const VolumeCopies &volume, const NodeCopy &copy);
     void checkReconnection(const VolumeCopies &volume, const NodeCopy &copy);
+    void checkRebuilding(const VolumeCopies &volume, const NodeCopy &copy);
     void checkStarts(const VolumeCopies &volume, const NodeName &on);
     void checkStart(const VolumeCopies &volume, const NodeName &on);
     void add(const VolumeCopies &volume, NodeCopy copy, const NodeName &startsOn = {});
@@ -85,7 +86,15 @@ void LossFinder::check(const VolumeCopies &volume)
             break;
         case CopyEffectKind::Reconnects:
         case CopyEffectKind::Returns:
-            checkReconnection(volume, copy);
+            if (copy.reconnection == Reconnection::HidesLoss
+                || copy.reconnection == Reconnection::HidesLossOnRequest)
+                checkRebuilding(volume, copy);
+            else
+                checkReconnection(volume, copy);
+            break;
+        case CopyEffectKind::Demotes:
+            if (appliesTo(copy))
+                checkReconnection(volume, copy);
             break;
         case CopyEffectKind::Replicates:
             if (volume.isAsynchronous && copy.reconnection != Reconnection::Keeps
@@ -124,10 +133,7 @@ void LossFinder::checkErasure(const VolumeCopies &volume, const NodeCopy &copy)
 
 void LossFinder::checkReconnection(const VolumeCopies &volume, const NodeCopy &copy)
 {
-    const bool restarts = m_effect.kind == CopyEffectKind::Returns && appliesTo(copy);
-    // The return of one volume is its demotion, which resumes nothing for the other node's copy.
-    if (m_effect.kind == CopyEffectKind::Returns && !m_effect.scope.volumes.isEmpty() && !restarts)
-        return;
+    const bool restarts = m_effect.kind != CopyEffectKind::Reconnects && appliesTo(copy);
     const bool isErased = copy.reconnection == Reconnection::Erases
         || (copy.reconnection == Reconnection::ErasesAfterRestart && restarts);
     if (copy.ownWrites == OwnWrites::None || !isErased)
@@ -139,6 +145,20 @@ void LossFinder::checkReconnection(const VolumeCopies &volume, const NodeCopy &c
     };
     if (!copy.isMissing || !volume.areGuestsKnown || std::ranges::any_of(volume.guests, wouldStart))
         add(volume, copy);
+}
+
+// A guest that runs has already lost these writes.
+void LossFinder::checkRebuilding(const VolumeCopies &volume, const NodeCopy &copy)
+{
+    const bool isRequested = !volume.isAsynchronous && !m_effect.scope.volumes.isEmpty();
+    if (copy.reconnection == Reconnection::HidesLossOnRequest && !isRequested)
+        return;
+    for (const GuestView &guest : guestsOf(m_snapshot)) {
+        const VolumeCopies ofGuest = copiesForGuest(volume, guest);
+        if (guest.hosts.isEmpty() && volume.guests.contains(guest.id)
+            && ofGuest.on(copy.node).ownWrites != OwnWrites::None)
+            add(ofGuest, copy);
+    }
 }
 
 bool LossFinder::startsGuest(const GuestView &guest) const

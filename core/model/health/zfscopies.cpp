@@ -96,7 +96,7 @@ NodeCopy ZfsPairing::replicaOf(const ReplicatedVolume &volume, const VolumeRepli
     // The last writes went with the old node's volume. They matter until the guest starts again.
     if (copy.isMissing && isUnusedReplica(volume)) {
         copy.ownWrites = OwnWrites::Possible;
-        copy.reconnection = Reconnection::Keeps;
+        copy.reconnection = Reconnection::HidesLossOnRequest;
         return copy;
     }
     if (replica.state == VolumeState::OnlyCopy) // a job without its original fails
