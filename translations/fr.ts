@@ -23752,6 +23752,10 @@
         <source>Data loss: expected for %1, because a replica lacks the writes since the last replication</source>
         <translation>Perte de données&#xa0;: attendue pour %1, car un réplica n’a pas les écritures faites depuis la dernière réplication</translation>
     </message>
+    <message>
+        <source>Replication stays paused. Its guests cannot migrate until it resumes, or Binôme disconnects</source>
+        <translation>La réplication reste suspendue. Ses VM ne peuvent pas migrer avant sa reprise, ou avant la déconnexion de Binôme</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -107,7 +107,7 @@ QString datasetNameAt(const Cursor &cursor)
 
 void takeVolumeSnapshot(ZfsVolumes &listing, const QString &volume, Cursor cursor)
 {
-    if (cursor.skip("binome-saved\t")) {
+    if (cursor.skip("__replicate_binome-saved__\t")) {
         cursor.readRequired<quint64>();
         if (!cursor.skip("\t-") && poolBytes(cursor) == Bytes())
             listing.savedVolumes << volume;

@@ -19,7 +19,7 @@ Expected<ZfsReplicas> parseZfsReplicas(QByteArrayView text);
 //   saved BYTES DATASET           a copy made by resources/node/zfs-saved-writes.sh
 //   volume DATASET
 //   snapshot NAME GUID WRITTEN    of the volume above, the newest first; WRITTEN may be "-".
-//                                 "binome-saved" is listed only if a saved copy has its GUID.
+//                                 Binôme's own is listed only if a saved copy has its GUID.
 //   guest ID ROLE
 //   listed DATASETS SNAPSHOTS     the last line
 Expected<ZfsVolumes> parseZfsVolumes(QByteArrayView text);

@@ -11,5 +11,5 @@ elif timeout 45 zpool list >/dev/null; then
   fact zfs yes
   timeout 45 zpool list -H -o name,health | tr '\t' ' ' | sed 's/^/zpool /'
   timeout 45 zfs list -H -t filesystem -o name | sed 's/^/dataset /'
-  timeout 45 zfs list -H -t snapshot -o name | sed -n '/@__replicate_/s/^/replica /p'
+  timeout 45 zfs list -H -t snapshot -o name | sed -n '/@__replicate_[0-9]/s/^/replica /p'
 fi

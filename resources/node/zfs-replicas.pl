@@ -14,7 +14,7 @@ my (%pools, %saved_guids);
 sub text_of { my ($path) = @_; open my $file, '<', $path or return ''; local $/; return scalar <$file> }
 sub names_in { my ($path) = @_; opendir my $folder, $path or return; return readdir $folder }
 sub print_row { print join("\t", @_), "\n" }
-sub is_reported { my ($name, $guid) = @_; return $name =~ /^__replicate_/ || $saved_guids{$guid} }
+sub is_reported { my ($name, $guid) = @_; return $name =~ /^__replicate_\d/ || $saved_guids{$guid} }
 sub has_suspended_pool { return grep { text_of("$kstat/$_/state") =~ /SUSPENDED/ } names_in($kstat) }
 
 # Returns the lines of output, and sets $?. zfs can block forever while a pool is suspended.

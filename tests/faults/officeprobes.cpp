@@ -84,7 +84,7 @@ std::string volumesOutput(Office::Host host)
     for (const auto &[name, volume] : host.local().pool.volumes) {
         text += "volume\trpool/data/" + name + "\n";
         for (auto one = volume.snapshots.rbegin(); one != volume.snapshots.rend(); ++one) {
-            if (one->name.starts_with("__replicate_") || savedGuids.contains(one->guid))
+            if (Office::isJobSnapshot(*one) || savedGuids.contains(one->guid))
                 text += Lab::stringPrintf("snapshot\t%s\t%llu\t%lld\n", one->name.c_str(),
                                           static_cast<unsigned long long>(one->guid),
                                           Office::bytesWritten(volume.writes, one->writes));

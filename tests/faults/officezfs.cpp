@@ -10,7 +10,8 @@ namespace Faults
 {
 namespace
 {
-const QString savedSnapshot = u"@binome-saved"_s;
+const QString savedSnapshot = u"@__replicate_binome-saved__"_s;
+const QString snapshotOfCopy = u"@binome-saved"_s;
 
 QString savedCopyOf(const QString &volume, const QString &time)
 {
@@ -37,7 +38,9 @@ QString OfficeZfs::valueOf(const QString &property, const QString &dataset) cons
 
 bool OfficeZfs::hasGuid(const QString &dataset, const QString &guid) const
 {
-    return !guid.isEmpty() && valueOf(u"guid"_s, dataset + savedSnapshot) == guid;
+    const bool isCopy = dataset.contains(u"/binome-saved/");
+    return !guid.isEmpty()
+        && valueOf(u"guid"_s, dataset + (isCopy ? snapshotOfCopy : savedSnapshot)) == guid;
 }
 
 bool OfficeZfs::isMarked(const QString &volume) const
@@ -53,7 +56,7 @@ Lab::Answer OfficeZfs::save(const QString &volume, const QString &copy, const QS
         return Office::failed("overwritten before its copy", 1);
     if (!m_host.local().pool.saved)
         zfs(u"create rpool/data/binome-saved"_s);
-    return zfs(u"recv "_s + copy);
+    return zfs(u"recv "_s + copy + snapshotOfCopy);
 }
 
 QString OfficeZfs::measure(const QString &base) const
@@ -85,17 +88,18 @@ Lab::Answer OfficeZfs::callForEach(const QString &function, const QStringList &d
     Lab::Answer all;
     for (const QString &dataset : datasets) {
         if (function == u"list_snapshots") {
-            all.out += linesWith(zfs(u"list -o name "_s + dataset).out, {}, "volume ")
+            all.out
+                += linesWith(zfs(u"list -o name "_s + dataset).out, {}, "volume ")
                 + linesWith(
-                           zfs(u"list -t snapshot -o name,guid -S createtxg -d 1 "_s + dataset).out,
-                           "@__replicate_", "snapshot ");
+                       zfs(u"list -t snapshot -o name,guid -S createtxg -d 1 "_s + dataset).out,
+                       "@__replicate_" + dataset.section(u'-', -3, -3).toStdString(), "snapshot ");
         } else if (function == u"measure") {
             all.out += measure(dataset).toStdString();
         } else if (function == u"mark") {
             all.out += mark(dataset).toStdString();
         } else if (function == u"discard") {
             const QString volume = u"rpool/data/"_s + dataset.section(u'/', -1).section(u'-', 1);
-            if (hasGuid(volume, valueOf(u"guid"_s, dataset + savedSnapshot)))
+            if (hasGuid(volume, valueOf(u"guid"_s, dataset + snapshotOfCopy)))
                 zfs(u"destroy "_s + volume + savedSnapshot);
             zfs(u"destroy -r "_s + dataset);
         } else if (zfs(u"list "_s + dataset).exit == 0) { // are_discarded
@@ -156,9 +160,15 @@ std::optional<Lab::Answer> OfficeZfs::start(const Core::Command &command)
     const QStringList arguments = command.arguments.mid(3);
     if (!script.contains(u"copy_of()"))
         return runDiskScript(script, arguments);
+    const QString function = script.section(u'\n', -1).section(u' ', 0, 0);
+    if (function.endsWith(u"_guests")) { // release_guests has no arguments
+        m_host.memory().heldGuests.clear();
+        for (const QString &guest : arguments)
+            m_host.memory().heldGuests.insert(guest.toInt());
+        return Lab::Answer();
+    }
     if (m_host.local().pool.suspended)
         return Office::failed("a pool is suspended", 1);
-    const QString function = script.section(u'\n', -1).section(u' ', 0, 0);
     const QString copy = savedCopyOf(arguments.value(0), arguments.value(1));
     if (function == u"save")
         return save(arguments.value(0), copy, arguments.value(2));

@@ -123,13 +123,39 @@ private slots:
         QCOMPARE(office.cluster.state().node(1).pool.saved.value().size(), 3U);
     }
 
-    void aGuestThatReturnsDuringTheCopyIsNotCalledSaved()
+    void noMigrationReachesTheNodeDuringTheCopy()
+    {
+        FailedOffice office;
+        bool hasTried = false;
+        office.beforeCommand = [&](const Command &command) {
+            if (command.shownAs.contains(u"zfs send") && !std::exchange(hasTried, true))
+                office.cluster.play(u"on node2 ha-manager relocate ct:200 node1; wait 120"_s);
+        };
+        QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
+        QCOMPARE(office.erasedVolumes(), QStringList());
+        office.cluster.play(u"on node2 ha-manager relocate ct:200 node1; wait 120"_s);
+        QCOMPARE(office.cluster.state().shared.guests.at(200).node, 1);
+    }
+
+    void aSavedGuestCanBeRolledBackOnItsOldNode()
+    {
+        FailedOffice office(Watched::No,
+                            u"guest-snapshot 200; wait 1000; power-off node1; wait 400"_s);
+        restoreUntilSaved(office);
+        office.cluster.play(u"power-off node2; wait 400; guest-rollback 200"_s);
+        const Office::Pool &pool = office.cluster.state().node(1).pool;
+        QVERIFY(!pool.volumes.at("subvol-200-disk-0").snapshots.back().name.starts_with("__"));
+        QVERIFY(!pool.volumes.at("subvol-200-disk-0").snapshots.back().name.ends_with("saved"));
+        QVERIFY(office.isSaved("subvol-200-disk-0"));
+    }
+
+    void aGuestThatIsReplicatedDuringTheCopyIsNotCalledSaved()
     {
         FailedOffice office(Watched::Yes);
-        bool hasMoved = false;
+        bool hasResumed = false;
         office.beforeCommand = [&](const Command &command) {
-            if (command.shownAs.contains(u"zfs send") && !std::exchange(hasMoved, true))
-                office.cluster.play(u"on node2 ha-manager relocate ct:200 node1; wait 120"_s);
+            if (command.shownAs.contains(u"zfs send") && !std::exchange(hasResumed, true))
+                office.cluster.play(u"on node2 pvesr enable 200-0; wait 1000"_s);
         };
         const QString result = office.resultOf(office.cluster.plan(restoreNode1)).text();
         QCOMPARE(office.erasedVolumes(), QStringList{u"subvol-200-disk-0"_s});

@@ -20,6 +20,7 @@ namespace
 {
 constexpr auto longestLocalCopy = 24h;
 constexpr Bytes spaceLeftAfterCopies{1LL << 30}; // a pool with less counts as full
+const QString migrationLockPreview = u"flock /var/lock/pve-manager/pve-migrate-VMID"_s;
 
 Command savedWritesCommand(const QString &function, const QStringList &arguments,
                            const QString &shownAs)
@@ -33,9 +34,10 @@ Command savedWritesCommand(const QString &function, const QStringList &arguments
 
 QString copyPreviewOf(const QString &volume)
 {
-    return u"zfs snapshot %1@binome-saved; zfs send %1@binome-saved | zfs recv -u -o readonly=on "
-           "%2/binome-saved/TIME-%3"_s.arg(volume, volume.section(u'/', 0, -2),
-                                           volume.section(u'/', -1));
+    return u"zfs snapshot %1; zfs send %1 | zfs recv -u -o readonly=on "
+           "%2/binome-saved/TIME-%3@binome-saved"_s.arg(volume + u"@__replicate_binome-saved__"_s,
+                                                        volume.section(u'/', 0, -2),
+                                                        volume.section(u'/', -1));
 }
 
 tl::unexpected<Error> unexpectedZfsOutput(const QString &output = {})
@@ -206,15 +208,19 @@ public:
 
     Expected<void> run(const QList<GuestVolumes> &guests)
     {
-        Expected<void> done = measure(guests)
+        Expected<void> done = holdGuests(guests)
+                                  .and_then([&] { return measure(guests); })
                                   .and_then([this] { return checkRoomForCopies(m_node, m_left); })
                                   .and_then([this] { return takeSnapshots(); })
                                   .and_then([this] { return copySnapshots(); });
+        // If this fails, the locks end with the connection or with the pause.
+        (void)m_shell.run(m_owner, savedWritesCommand(u"release_guests"_s, {}, u"flock -u"_s));
         report();
         return done;
     }
 
 private:
+    Expected<void> holdGuests(const QList<GuestVolumes> &guests);
     Expected<void> measure(const QList<GuestVolumes> &guests);
     Expected<void> takeSnapshots();
     Expected<void> copySnapshots();
@@ -227,6 +233,15 @@ private:
     MessageList m_saved;
     QStringList m_erased;
 };
+
+Expected<void> WritesRescue::holdGuests(const QList<GuestVolumes> &guests)
+{
+    QStringList ids;
+    for (const GuestVolumes &guest : guests)
+        ids << QString::number(guest.guest);
+    return runExpectingSuccess(m_shell, m_owner,
+                               savedWritesCommand(u"hold_guests"_s, ids, migrationLockPreview));
+}
 
 Expected<void> WritesRescue::measure(const QList<GuestVolumes> &guests)
 {
@@ -311,7 +326,7 @@ void WritesRescue::report()
 
 Step saveWritesStep(const NodeName &node, const NodeName &owner, const QList<GuestVolumes> &guests)
 {
-    QStringList previews;
+    QStringList previews{owner.text() + u"# "_s + migrationLockPreview};
     CopyScope scope;
     for (const GuestVolumes &guest : guests) {
         scope.guests << guest.guest;
@@ -319,12 +334,14 @@ Step saveWritesStep(const NodeName &node, const NodeName &owner, const QList<Gue
             previews << node.text() + u"# "_s + copyPreviewOf(volume);
     }
     const auto save = [=](Shell &shell) { return WritesRescue(shell, node, owner).run(guests); };
-    return selfVerifyingStep({.title = Message::tr("Save the newer writes on %1", {node.text()}),
-                              .copies = CopyEffects::protects(node, scope),
-                              .preview = previews.join(u'\n'),
-                              .timeout = longestLocalCopy,
-                              .leftOnCancel = Message::tr("Replication stays paused")},
-                             save);
+    return selfVerifyingStep(
+        {.title = Message::tr("Save the newer writes on %1", {node.text()}),
+         .copies = CopyEffects::protects(node, scope),
+         .preview = previews.join(u'\n'),
+         .timeout = longestLocalCopy,
+         .leftOnCancel = Message::tr("Replication stays paused. Its guests cannot migrate until it "
+                                     "resumes, or Binôme disconnects")},
+        save);
 }
 
 Step discardWritesStep(const SavedWrites &saved)

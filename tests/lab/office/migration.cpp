@@ -195,9 +195,15 @@ void migrateGuest(Host host, int guest, const Done &done)
         return done(lockError(config));
     const std::string task = host.beginTask(config.isContainer ? "vzmigrate" : "qmigrate", guest);
     const Time limit = host.now() + 10s;
-    host.when([=] { return !host.memory().migrationLocks.contains(guest) || host.now() >= limit; },
+    const auto isFree = [=] {
+        const auto job = host.shared().jobs.find(guest);
+        const bool isHeld = host.memory().heldGuests.contains(guest)
+            && job != host.shared().jobs.end() && job->second.disabled;
+        return !isHeld && !host.memory().migrationLocks.contains(guest);
+    };
+    host.when([=] { return isFree() || host.now() >= limit; },
               [=] {
-                  if (host.memory().migrationLocks.insert(guest).second)
+                  if (isFree() && host.memory().migrationLocks.insert(guest).second)
                       return GuestMove{host, guest, done, task}.prepare();
                   const std::string error = stringPrintf(
                       "can't lock file '/var/lock/pve-manager/pve-migrate-%d' - got timeout",

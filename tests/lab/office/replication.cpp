@@ -51,7 +51,7 @@ struct JobRun {
         for (auto &[name, volume] : node.local().pool.volumes) {
             if (has(volumes, name) && findSnapshot(volume, kept))
                 std::erase_if(volume.snapshots, [&kept](const Snapshot &one) {
-                    return one.name != kept && one.name.starts_with("__replicate_");
+                    return one.name != kept && isJobSnapshot(one);
                 });
         }
     }

@@ -238,6 +238,7 @@ struct Memory {
     Lrm lrm;
     std::map<int, Process> guests;
     std::set<int> migrationLocks; // a replication takes this lock too
+    std::set<int> heldGuests; // Binôme has that lock, for as long as their job is disabled
     std::set<int> cancelledMigrations;
     bool schedulerBusy = false;
     std::optional<Backup> backup;

@@ -26,13 +26,17 @@ const Snapshot *findSnapshot(const Volume &volume, const std::string &name)
     return found == volume.snapshots.end() ? nullptr : &*found;
 }
 
+bool isJobSnapshot(const Snapshot &snapshot)
+{
+    return snapshot.name.starts_with("__replicate_") && !snapshot.name.ends_with("-saved__");
+}
+
 const Snapshot *commonSnapshot(Host host, const std::string &volume)
 {
     const std::map<std::string, Volume> &theirs = host.peer().local().pool.volumes;
     const Snapshot *newest = nullptr;
     for (const Snapshot &snapshot : host.local().pool.volumes.at(volume).snapshots) {
-        // Proxmox VE ignores a snapshot that is not in the guest's configuration.
-        if (theirs.contains(volume) && snapshot.name != "binome-saved"
+        if (theirs.contains(volume)
             && std::ranges::count(theirs.at(volume).snapshots, snapshot.guid, &Snapshot::guid) > 0)
             newest = &snapshot;
     }

@@ -10,6 +10,7 @@ inline constexpr Time resilverTime = 10min;
 
 void createVolumes(Host host, const GuestConfig &guest); // those that do not exist
 Snapshot &takeSnapshot(Host host, const std::string &volume, const std::string &name);
+bool isJobSnapshot(const Snapshot &snapshot);
 const Snapshot *findSnapshot(const Volume &volume, const std::string &name);
 // The newest snapshot that the peer has too, or null.
 const Snapshot *commonSnapshot(Host host, const std::string &volume);

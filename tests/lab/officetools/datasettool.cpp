@@ -138,13 +138,15 @@ Answer getProperty(const Invocation &call)
 Answer receiveCopy(const Invocation &call)
 {
     Pool &pool = call.host.local().pool;
-    const std::string name = call.words.back().substr(savedDataset.size() + 1);
+    const Words target = splitAt(call.words.back(), '@');
+    const std::string name = target.front().substr(savedDataset.size() + 1);
     const auto source = pool.volumes.find(name.substr(name.find('-') + 1));
     if (!pool.saved || source == pool.volumes.end() || source->second.snapshots.empty())
         return failed("cannot receive: failed to read from stream", 1);
     if (pool.full)
         return failed("cannot receive new filesystem stream: out of space", 1);
-    const Snapshot &sent = source->second.snapshots.back();
+    Snapshot sent = source->second.snapshots.back();
+    sent.name = target.size() > 1 ? target.back() : sent.name;
     (*pool.saved)[name] = {source->second.sizeGiB, sent.writes, {sent}};
     return {};
 }

@@ -25,6 +25,31 @@ class TstZfsProbes : public QObject
 {
     Q_OBJECT
 private slots:
+    void theLocksOfARescueEndWithItOrWithThePause()
+    {
+        const Box box;
+        const auto succeeds = [&box](const QString &call) {
+            const QString script = u"BINOME_ROOT=$1\n"_s + nodeScript(u"zfs-saved-writes.sh"_s);
+            return QProcess::execute(u"sh"_s, {u"-c"_s, script + call, u"sh"_s, box.root()}) == 0;
+        };
+        const auto canLock = [&](int guest, int seconds) {
+            return succeeds(
+                uR"(flock -w %1 "$1/var/lock/pve-manager/pve-migrate-%2" true)"_s.arg(seconds).arg(
+                    guest));
+        };
+        const QByteArray paused = "local: 100-0\n\ttarget node1\n\tdisable\n\n";
+        box.write(u"/var/run/.keep"_s, {});
+        box.write(u"/etc/pve/replication.cfg"_s, paused + "local: 101-0\n\tdisable\n");
+        QVERIFY(succeeds(u"hold_guests 100 101"_s));
+        QVERIFY(!canLock(100, 0) && !canLock(101, 0));
+        box.write(u"/etc/pve/next"_s, "local: 101-0\n\ttarget node1\n\n" + paused);
+        QVERIFY(succeeds(uR"(mv "$1/etc/pve/next" "$1/etc/pve/replication.cfg")"_s));
+        QVERIFY(canLock(101, 20));
+        QVERIFY(!canLock(100, 0));
+        QVERIFY(succeeds(u"release_guests"_s));
+        QVERIFY(canLock(100, 20));
+    }
+
     void healthComesFromTheKernel_data() { addShells(); }
     void healthComesFromTheKernel()
     {
