@@ -3,13 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Stand-ins for the programs of Proxmox VE 3 that no longer exist as packages. Runs on a node of umlmachines.sh,
-# under the name of each program. Membership never changes. DRBD, LVM and the guests' writes are real.
+# under the name of each program. Membership changes only with "pve3 reboot". DRBD, LVM and the guests' writes are real.
 #
 # A guest is a process named kvm that holds its volumes open. "pve3 write VMID TEXT" fills the first MiB of each of
 # its disks with TEXT, and "pve3 read GROUP/VOLUME" prints that text and the SHA-256 of the volume.
 # shellcheck disable=SC2015 # the last part of each list runs if any earlier part fails
 
-me=$(</etc/hostname) id=${me#n} run=/var/run/qemu-server services=/etc/pve/.rg
+me=$(</etc/hostname) id=${me#n} run=/var/run/qemu-server services=/etc/pve/.rg booting=/run/pve3-booting
 
 on() { if [ "$1" = "$me" ]; then "${@:2}"; else ssh -n "$@"; fi; }
 pid_of() { pid=0; [ ! -e "$run/$1.pid" ] || read -r pid <"$run/$1.pid"; [ -d "/proc/$pid" ] || pid=0; }
@@ -211,7 +211,16 @@ pve3_boot()
     for file in /etc/pve/nodes/"$me"/qemu-server/*.conf; do
         [[ $file =~ ([0-9]+)\.conf ]] && ! grep -qs ^disabled "$services/${BASH_REMATCH[1]}" && qm start "${BASH_REMATCH[1]}"
     done
-    return 0
+    rm -f "$booting"
+}
+
+# Leaves the node where DRBD's init script waits for the peer, before cman starts.
+pve3_reboot()
+{
+    local file
+    for file in "$run"/*.pid; do [[ $file =~ ([0-9]+)\.pid ]] && qm stop "${BASH_REMATCH[1]}"; done
+    touch "$booting"
+    vgchange -qq -an && drbdadm down all && drbdadm up all
 }
 
 pve3_write()
@@ -235,4 +244,8 @@ pve3_read()
     done
 }
 
+if [[ -e $booting && ${0##*/} =~ ^(clustat|cman_tool|pvecm|fence_tool)$ ]]; then
+    echo "cman_tool: Cannot open connection to cman, is it running ?" >&2
+    exit 1
+fi
 if [ "${0##*/}" = pve3 ]; then "pve3_$1" "${@:2}"; else "${0##*/}" "$@"; fi

@@ -144,6 +144,33 @@ history_cut-restore()
     plug n2-cross between
 }
 
+history_cold-start()
+{
+    local on_r1 on_r2 start
+    on_both pve3 install
+    on n1 pve3 create
+    on_both pve3 boot
+    unplug n2-cross
+    wait_for "$patience" r1_is WFConnection
+    on n1 pve3 write 100 newer
+    on n2 pve3 write 101 newer
+    on_r1=$(contents n1 100) on_r2=$(on n2 pve3 read drbd2vg/vm-101-disk-1)
+    on_both pve3 reboot
+    behaviour "a new console keeps the guests off the older copies while the nodes boot"
+    act node cold-start n1 --confirm n1 &
+    start=$!
+    wait_for "$patience" like ^Outdated/ on n2 drbdadm dstate r1
+    wait_for "$patience" like ^Outdated/ on n1 drbdadm dstate r2
+    if on n2 drbdadm primary r1 || on n1 drbdadm primary r2; then false; fi
+    behaviour "once the link is back, both nodes have the newer writes"
+    plug n2-cross between
+    wait_for "$patience" in_sync
+    on_both pve3 boot
+    wait "$start"
+    on_both_nodes 100 "$on_r1"
+    [ "$(on n1 pve3 read drbd2vg/vm-101-disk-1)" = "$on_r2" ]
+}
+
 histories=${BINOME_DRBD_HISTORIES:-plain}
 [ "$histories" != all ] || histories=$(compgen -A function history_ | sed 's/^history_//')
 start_uml_machines
