@@ -23756,6 +23756,10 @@
         <source>Replication stays paused. Its guests cannot migrate until it resumes, or Binôme disconnects</source>
         <translation>La réplication reste suspendue. Ses VM ne peuvent pas migrer avant sa reprise, ou avant la déconnexion de Binôme</translation>
     </message>
+    <message>
+        <source>%1 has no disk for %2, so the data still has only one copy. Replace that disk</source>
+        <translation>%1 n’a pas de disque pour %2 : les données n’existent donc toujours qu’en un exemplaire. Remplacez ce disque</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -66,6 +66,16 @@ private slots:
         QVERIFY2(!losesWrites(plan), qPrintable(plan.confirmation.expected));
     }
 
+    void aStartDoesNotWaitForAResyncToALostDisk()
+    {
+        ArticlePairs site;
+        stopAfter(site, u"disk-fail node1 r1; wait 60"_s);
+        const ActionResult result
+            = FaultyConsole(site).runPlan(site.plan({VerbKind::ColdStart, nodeName(1)}));
+        QVERIFY2(result.outcome.kind == OutcomeKind::Done, qPrintable(result.text()));
+        QVERIFY2(result.text().contains(u"node1 has no disk for r1"), qPrintable(result.text()));
+    }
+
     void aNewConsoleSaysWhatItCannotRead()
     {
         ArticlePairs site;

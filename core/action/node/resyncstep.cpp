@@ -20,6 +20,7 @@ struct Copies {
     bool alone = false; // the disconnected resource will not reconnect by itself
     std::optional<SyncProgress> sync; // the resync with the most data remaining
     bool differ = false;
+    QStringList withoutDisk; // on the survivor, so they cannot resync
 };
 
 void addToSummary(Copies &copies, const ReplicationView &view, const DrbdResource &side)
@@ -29,6 +30,10 @@ void addToSummary(Copies &copies, const ReplicationView &view, const DrbdResourc
         copies.alone = copies.alone || connection == DrbdConnection::StandAlone;
         copies.apart
             = Message::tr("%1 has not reconnected: %2", {view.name.text(), word(connection)});
+        return;
+    }
+    if (isDiskLost(side.disk) && side.peers.value(0).disk == DiskState::UpToDate) {
+        copies.withoutDisk << view.name.text();
         return;
     }
     const bool same = side.disk == DiskState::UpToDate && !side.peers.isEmpty()
@@ -51,6 +56,17 @@ Copies replicationSummaryOn(const NodeName &survivor, const ClusterSnapshot &now
     return copies;
 }
 
+void reportLostDisks(Shell &shell, const NodeName &node, const QStringList &volumes)
+{
+    if (!volumes.isEmpty())
+        shell.reportFinding(
+            {.id = QStringLiteral("resync.noDisk"),
+             .severity = Severity::Warning,
+             .text = Message::tr(
+                 "%1 has no disk for %2, so the data still has only one copy. Replace that disk",
+                 {node.text(), volumes.join(u", ")})});
+}
+
 Expected<void> followResync(Shell &shell, const NodeName &survivor)
 {
     std::optional<std::chrono::milliseconds> since; // when all resources became connected
@@ -58,8 +74,10 @@ Expected<void> followResync(Shell &shell, const NodeName &survivor)
         const Copies copies = replicationSummaryOn(survivor, *now);
         if (copies.alone)
             return conditionNotMetError(copies.apart);
-        if (copies.apart.isEmpty() && !copies.differ)
+        if (copies.apart.isEmpty() && !copies.differ) {
+            reportLostDisks(shell, survivor, copies.withoutDisk);
             return {};
+        }
         if (copies.apart.isEmpty() && !since)
             since = shell.clock().elapsed();
         if (copies.sync)
