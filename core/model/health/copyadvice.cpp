@@ -83,9 +83,10 @@ void explainWait(Problems &problems, const GuestView &guest, const AwaitedCopy &
     for (Problem &problem : problems) {
         const bool isDown
             = problem.kind == ProblemKind::GuestDown || problem.kind == ProblemKind::GuestFailed;
-        // A guest that was stopped to protect its writes has no problem of its own.
-        const bool isItsDisk = problem.kind == ProblemKind::DiskLost && isGone
-            && problem.subject == awaited.volume.volume;
+        // A lost disk is the row of the guests that it stops. One that was stopped to protect its
+        // writes has no problem of its own.
+        const bool isItsDisk = problem.kind == ProblemKind::DiskLost
+            && (isGone || awaited.older().isMissing) && problem.subject == awaited.volume.volume;
         if (isItsDisk || (isDown && problem.guest == guest.id)) {
             problem.consequence = awaitedCopyReason(awaited);
             problem.summary

@@ -225,7 +225,10 @@ bool explains(const Problem &cause, const Problem &effect)
         return followsFromNodeLoss(cause, effect);
     const bool waitsForDisk = cause.kind == ProblemKind::DiskLost
         && effect.kind == ProblemKind::GuestDown && effect.resource == cause.resource;
-    return waitsForDisk || waitsForResource(effect, cause) || followsFromCause(cause, effect);
+    // Its DRBD clone is stopped for the same reason, and that problem would hide the way out.
+    const bool waitsForCopy = effect.kind == ProblemKind::GuestDown && !effect.resource.isEmpty();
+    return waitsForDisk || (!waitsForCopy && waitsForResource(effect, cause))
+        || followsFromCause(cause, effect);
 }
 } // namespace
 
