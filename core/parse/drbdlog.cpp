@@ -173,6 +173,7 @@ constexpr std::array known{
     Words{"Starting Online Verify from sector ", DrbdLogKind::VerifyBegan},
     Words{"Out of sync: start=", DrbdLogKind::OutOfSync},
     Words{"Online-verify aborted", DrbdLogKind::VerifyAborted},
+    Words{"Forced to consider local data as UpToDate", DrbdLogKind::Forced},
 };
 
 // Classifies the connection change in "... conn( FROM -> TO ) ...".

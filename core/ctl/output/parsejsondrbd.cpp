@@ -123,10 +123,12 @@ void write(JsonWriter &json, const Core::Drbd9Status &status)
 namespace
 {
 constexpr std::array logKinds{
-    "splitBrain",    "splitBrainSolved", "unrelatedData",  "secretMismatch", "handshakeSelf",
-    "handshakePeer", "disconnecting",    "connectionLost", "connected",      "resyncDone",
-    "verifyDone",    "verifyFound",      "verifyBegan",    "outOfSync",      "verifyAborted"};
-static_assert(logKinds.size() == size_t(Core::DrbdLogKind::VerifyAborted) + 1);
+    "splitBrain",    "splitBrainSolved", "unrelatedData", "secretMismatch",
+    "handshakeSelf", "handshakePeer",    "disconnecting", "connectionLost",
+    "connected",     "resyncDone",       "verifyDone",    "verifyFound",
+    "verifyBegan",   "outOfSync",        "verifyAborted", "forced",
+};
+static_assert(logKinds.size() == size_t(Core::DrbdLogKind::Forced) + 1);
 
 void writeHost(JsonWriter &json, const Core::DrbdHost &host)
 {

@@ -30,6 +30,7 @@ enum class DrbdLogKind : quint8 {
     VerifyBegan, // the verification starts at `sector`
     OutOfSync, // found by a verification: `sectors` of 512 bytes from `sector`
     VerifyAborted,
+    Forced, // a person has declared the local disk UpToDate
 };
 
 // The side whose writes the after-sb policy discarded.

@@ -56,6 +56,24 @@ bool hasLaterGenerationOnLostDisk(const NodeName &node, const ReplicationView &v
     return ancestry == Ancestry::FirstIsNewer || ancestry == Ancestry::Diverged;
 }
 
+// DRBD then takes the peer for Outdated, whatever that has written.
+bool wasForcedWhileAlone(const NodeName &node, const ReplicationView &view,
+                         const ClusterSnapshot &snapshot)
+{
+    const DrbdLog *log = freshFact(snapshot, node, &Machine::drbdLog);
+    const DrbdResource side = view.sides.value(node);
+    if (!log || isConnected(connectionOf(side)))
+        return false;
+    bool wasForced = false;
+    for (const DrbdLogEntry &entry : logEntriesForResource(side.name, side.minor, *log)) {
+        if (entry.kind == DrbdLogKind::Forced || entry.kind == DrbdLogKind::Connected
+            || entry.kind == DrbdLogKind::ConnectionLost
+            || entry.kind == DrbdLogKind::Disconnecting)
+            wasForced = entry.kind == DrbdLogKind::Forced;
+    }
+    return wasForced;
+}
+
 ComparedCopy comparedCopyOn(const NodeName &node, const ReplicationView &view, const Apart &apart,
                             const ClusterSnapshot &snapshot)
 {
@@ -183,6 +201,10 @@ CopyComparison compareCopies(const ReplicationView &view, const Apart &apart,
         return {.order = CopyOrder::Diverged};
     if (apart.kind == DisconnectCause::UnrelatedData)
         return {};
+    for (const auto &[copy, other] : {std::pair(a, b), std::pair(b, a)}) {
+        if (!other.isFresh && !other.isReplaced && wasForcedWhileAlone(copy.node, view, snapshot))
+            return {};
+    }
     for (const auto test : newerCopyTests) {
         if (test(a, b))
             return orderedCopies(a, b);
