@@ -116,6 +116,7 @@ refuses_loss()
 accept_loss() { accepted_loss=vm2; }
 announces_loss() { poll_interval=2 wait_for 240 grep -q ' ended .*Resolved with data loss' "$observed/alerts"; }
 is_in_sync() { [ "$(on "$1" drbdadm dstate "$2")" = UpToDate/UpToDate ]; }
+is_reconnected() { [[ $(on n1 cat /proc/drbd) != *cs:WF* ]]; }
 has_no_guest() { ! on "$1" test -e "/run/libvirt/qemu/$2.pid"; }
 # stays_stopped NODE SECONDS: nothing writes to the node's copy of vm2
 stays_stopped() { ! wait_for "$2" has_counted_past "$1" vm2 "$(count_on "$1" vm2)"; }
@@ -244,6 +245,8 @@ scene_disk_then_cable()
     await_problem "has lost its disk"
     lacks "Do not repair"
     plug_cable
+    # A plan is refused if DRBD reconnects between its display and its run.
+    poll_interval=2 wait_for 120 is_reconnected
     expect_boot vm2
     replace_disk_of "$home"
 }

@@ -41,6 +41,10 @@ public:
             const int boots = fields[4].toInt();
             // From then on, neither copy has every write.
             guest.wasRolledBack |= guest.boots > 0 && boots > guest.boots && count < guest.highest;
+            // A guest that starts on the older copy can repeat the number of its last boot.
+            guest.wasRolledBack |= boots > guest.bootsOn.value(node, boots)
+                && count <= guest.highest - writesBeforeFactsAppear;
+            guest.bootsOn[node] = boots;
             guest.boots = std::max(guest.boots, boots);
             guest.highest = std::max(guest.highest, count);
             guest.counts[node] = count;
@@ -60,6 +64,7 @@ public:
 private:
     struct Guest {
         QMap<NodeName, int> counts;
+        QMap<NodeName, int> bootsOn;
         int highest = 0;
         int boots = 0;
         bool wasRolledBack = false;
@@ -94,6 +99,13 @@ struct Judge {
 
     bool isStopped() const { return view && view->state == GuestState::Stopped; }
 
+    const DrbdResource *reportedSide(const NodeName &node) const
+    {
+        const DrbdStatus *drbd = freshFact(snapshot, node, &Machine::drbd);
+        return drbd ? firstWith(drbd->resources, &DrbdResource::name, ResourceName(guest))
+                    : nullptr;
+    }
+
     QString sentenceMatching(const QRegularExpression &pattern) const
     {
         for (const Problem &problem : problems) {
@@ -127,9 +139,7 @@ struct Judge {
         const QList<VolumeCopies> copies = copiesOf(snapshot);
         if (lossesOf(CopyEffects::erases(ahead, {.volumes = {guest}}), copies, snapshot).isEmpty())
             return u"its only current copy could be erased without a confirmation"_s;
-        const DrbdStatus *drbd = freshFact(snapshot, ahead, &Machine::drbd);
-        const DrbdResource *side
-            = drbd ? firstWith(drbd->resources, &DrbdResource::name, ResourceName(guest)) : nullptr;
+        const DrbdResource *side = reportedSide(ahead);
         if (!isStopped() || (side && !isDiskLost(side->disk)))
             return {};
         const ActionPlan start
@@ -145,11 +155,17 @@ struct Judge {
     {
         const Problem *down = firstWith(problems, &Problem::id, u"guest.down:"_s + guest);
         const bool isAway = !isMachineReachable(machineOf(snapshot, ahead));
-        if (!down || !freshFact(snapshot, behind, &Machine::drbd))
+        if (!down || !reportedSide(behind))
             return {};
+        const bool isStarting = reportedSide(behind)->role == Role::Primary
+            && reportedSide(behind)->disk == DiskState::UpToDate;
         if (down->resource.isEmpty())
-            return isAway && down->explainedBy.isEmpty() ? u"it does not say that it waits"_s
-                                                         : QString();
+            return isAway && !isStarting && down->explainedBy.isEmpty()
+                ? u"it does not say that it waits"_s
+                : QString();
+        // Only the row of the cause shows its fix.
+        if (const Problem &row = rootCauseOf(*down, problems); isAway && row.node != ahead)
+            return u"its row, %1, advises: %2"_s.arg(row.id(), logText(row.nextStep));
         const auto isItsStatus = [down](const Job &job) {
             return job.state == JobState::Running && down->nextStep == runningJobText(job);
         };
@@ -184,6 +200,22 @@ struct Judge {
         return {};
     }
 };
+
+// Only the kernel's log shows that a disk was forced UpToDate, and it is read after the state.
+bool hasJustBecomeUpToDate(const ClusterSnapshot &now, const ClusterSnapshot &before)
+{
+    for (const NodeFact<DrbdStatus> &node : reportsOfFact(before, &Machine::drbd)) {
+        const DrbdStatus *drbd = freshFact(now, node.machine.name, &Machine::drbd);
+        for (const DrbdResource &was : node.reported.resources) {
+            const DrbdResource *side
+                = drbd ? firstWith(drbd->resources, &DrbdResource::name, was.name) : nullptr;
+            if (side && was.disk == DiskState::Consistent && side->disk == DiskState::UpToDate
+                && !isConnected(connectionOf(*side)))
+                return true;
+        }
+    }
+    return false;
+}
 
 QByteArray contentOf(const QString &path)
 {
@@ -249,16 +281,21 @@ private slots:
         Counters counters(contentOf(recordedFile(pair + u".counters"_s)));
         Score score;
         while (replay.position() < replay.duration()) {
+            const SnapshotPtr before = replay.store().current();
             replay.advance(3s);
             const QDateTime now = replay.clock().now();
             counters.advanceTo(now);
             const SnapshotPtr snapshot = replay.store().current();
+            if (hasJustBecomeUpToDate(*snapshot, *before))
+                continue;
             score.judge(*snapshot, counters, now);
             if (const ClusterSnapshot fresh = withoutMemory(*snapshot);
                 fresh.machines != snapshot->machines)
                 score.judge(fresh, counters, now);
         }
-        QVERIFY2(score.complaints.isEmpty(), qPrintable(score.complaints.join(u'\n')));
+        for (const QString &complaint : std::as_const(score.complaints))
+            qInfo().noquote() << complaint;
+        QVERIFY(score.complaints.isEmpty());
         QVERIFY(score.judgedMoments > 0);
         if (!pair.endsWith(u"_cable") && !pair.endsWith(u"_stop"))
             QVERIFY(score.waysOut > 0);
