@@ -23758,7 +23758,11 @@
     </message>
     <message>
         <source>%1 has no disk for %2, so the data still has only one copy. Replace that disk</source>
-        <translation>%1 n’a pas de disque pour %2 : les données n’existent donc toujours qu’en un exemplaire. Remplacez ce disque</translation>
+        <translation>%1 n’a pas de disque pour %2&#xa0;: les données n’existent donc toujours qu’en un exemplaire. Remplacez ce disque</translation>
+    </message>
+    <message>
+        <source>Bring %1 back, and keep its disks. Then replace the failed disk of %2</source>
+        <translation>Remettez %1 en service, et conservez ses disques. Remplacez ensuite le disque défaillant de %2</translation>
     </message>
 </context>
 <context>

@@ -199,13 +199,25 @@ std::optional<DrbdLogKind> connectionChangeKind(QByteArrayView text)
                                                  : std::nullopt;
 }
 
+// "disk( Attaching -> Consistent )"
+bool putsDiskInDoubt(QByteArrayView text)
+{
+    Cursor cursor(text);
+    if (!cursor.skipPast("disk( ") || !cursor.skipPast(" -> "))
+        return false;
+    const QByteArrayView state = cursor.word();
+    return state == QByteArrayView("Consistent") || state == QByteArrayView("Outdated");
+}
+
 std::optional<DrbdLogKind> kindOf(QByteArrayView text)
 {
     for (const Words &words : known) {
         if (text.startsWith(words.begin))
             return words.kind;
     }
-    return connectionChangeKind(text);
+    if (const std::optional<DrbdLogKind> kind = connectionChangeKind(text))
+        return kind;
+    return putsDiskInDoubt(text) ? std::optional(DrbdLogKind::DiskInDoubt) : std::nullopt;
 }
 
 // "self 8C5C1C4B0F1A2B3C:... bits:5120 flags:0", "Online verify found 768 4k block out of sync!"

@@ -155,13 +155,11 @@ struct Judge {
     {
         const Problem *down = firstWith(problems, &Problem::id, u"guest.down:"_s + guest);
         const bool isAway = !isMachineReachable(machineOf(snapshot, ahead));
-        if (!down || !reportedSide(behind))
+        if (!down || !freshFact(snapshot, behind, &Machine::drbd))
             return {};
-        const bool isStarting = reportedSide(behind)->role == Role::Primary
-            && reportedSide(behind)->disk == DiskState::UpToDate;
         if (down->resource.isEmpty())
-            return isAway && !isStarting && down->explainedBy.isEmpty()
-                ? u"it does not say that it waits"_s
+            return isAway && down->explainedBy.isEmpty()
+                ? u"it does not say that it waits: "_s + logText(down->summary)
                 : QString();
         // Only the row of the cause shows its fix.
         if (const Problem &row = rootCauseOf(*down, problems); isAway && row.node != ahead)
@@ -200,22 +198,6 @@ struct Judge {
         return {};
     }
 };
-
-// Only the kernel's log shows that a disk was forced UpToDate, and it is read after the state.
-bool hasJustBecomeUpToDate(const ClusterSnapshot &now, const ClusterSnapshot &before)
-{
-    for (const NodeFact<DrbdStatus> &node : reportsOfFact(before, &Machine::drbd)) {
-        const DrbdStatus *drbd = freshFact(now, node.machine.name, &Machine::drbd);
-        for (const DrbdResource &was : node.reported.resources) {
-            const DrbdResource *side
-                = drbd ? firstWith(drbd->resources, &DrbdResource::name, was.name) : nullptr;
-            if (side && was.disk == DiskState::Consistent && side->disk == DiskState::UpToDate
-                && !isConnected(connectionOf(*side)))
-                return true;
-        }
-    }
-    return false;
-}
 
 QByteArray contentOf(const QString &path)
 {
@@ -281,13 +263,10 @@ private slots:
         Counters counters(contentOf(recordedFile(pair + u".counters"_s)));
         Score score;
         while (replay.position() < replay.duration()) {
-            const SnapshotPtr before = replay.store().current();
             replay.advance(3s);
             const QDateTime now = replay.clock().now();
             counters.advanceTo(now);
             const SnapshotPtr snapshot = replay.store().current();
-            if (hasJustBecomeUpToDate(*snapshot, *before))
-                continue;
             score.judge(*snapshot, counters, now);
             if (const ClusterSnapshot fresh = withoutMemory(*snapshot);
                 fresh.machines != snapshot->machines)

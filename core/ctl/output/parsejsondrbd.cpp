@@ -123,10 +123,10 @@ void write(JsonWriter &json, const Core::Drbd9Status &status)
 namespace
 {
 constexpr std::array logKinds{
-    "splitBrain",    "splitBrainSolved", "unrelatedData", "secretMismatch",
-    "handshakeSelf", "handshakePeer",    "disconnecting", "connectionLost",
-    "connected",     "resyncDone",       "verifyDone",    "verifyFound",
-    "verifyBegan",   "outOfSync",        "verifyAborted", "forced",
+    "splitBrain",    "splitBrainSolved", "unrelatedData",  "secretMismatch", "handshakeSelf",
+    "handshakePeer", "disconnecting",    "connectionLost", "connected",      "resyncDone",
+    "verifyDone",    "verifyFound",      "verifyBegan",    "outOfSync",      "verifyAborted",
+    "diskInDoubt",   "forced",
 };
 static_assert(logKinds.size() == size_t(Core::DrbdLogKind::Forced) + 1);
 

@@ -30,6 +30,7 @@ enum class DrbdLogKind : quint8 {
     VerifyBegan, // the verification starts at `sector`
     OutOfSync, // found by a verification: `sectors` of 512 bytes from `sector`
     VerifyAborted,
+    DiskInDoubt, // the local disk became Consistent or Outdated, as after a boot without the peer
     Forced, // a person has declared the local disk UpToDate
 };
 

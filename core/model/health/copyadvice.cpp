@@ -68,11 +68,18 @@ void offerReturn(Problem &problem, const GuestView &guest, const AwaitedCopy &aw
     problem.remedy = remedy;
     const QList<Argument> args{awaited.holder.text(), shortGuestName(guest.id, guest.name),
                                MessageList{writesLackedBy(awaited)}};
-    problem.nextStep = awaited.older().isReadable
-        ? Message::tr("Bring %1 back, and keep its disks. Only if they are lost, start %2 from the "
-                      "older copy with “binomectl ha CLUSTER enable %2”, which loses %3",
-                      args)
-        : Message::tr("Bring %1 back, and keep its disks", args.first(1));
+    if (awaited.older().isReadable) {
+        problem.nextStep
+            = Message::tr("Bring %1 back, and keep its disks. Only if they are lost, start %2 from "
+                          "the older copy with “binomectl ha CLUSTER enable %2”, which loses %3",
+                          args);
+    } else if (awaited.older().isMissing) {
+        problem.nextStep
+            = Message::tr("Bring %1 back, and keep its disks. Then replace the failed disk of %2",
+                          {awaited.holder.text(), awaited.older().node.text()});
+    } else {
+        problem.nextStep = Message::tr("Bring %1 back, and keep its disks", args.first(1));
+    }
 }
 
 void explainWait(Problems &problems, const GuestView &guest, const AwaitedCopy &awaited)
@@ -173,7 +180,8 @@ void guardAdvice(Problems &problems, const QList<GuestView> &guests,
 {
     const QList<VolumeCopies> copies = drbdCopiesOf(snapshot);
     for (const GuestView &guest : guests) {
-        const QList<AwaitedCopy> awaited = awaitedCopiesOf(guest, copies);
+        const QList<AwaitedCopy> awaited
+            = awaitedCopiesOf(guest, copies) + awaitedUnreadCopiesOf(guest, copies, snapshot);
         if (!awaited.isEmpty() && guest.highlyAvailable)
             explainWait(problems, guest, awaited.first());
     }

@@ -190,4 +190,34 @@ QList<VolumeCopies> drbdCopiesOf(const ClusterSnapshot &snapshot)
     }
     return all;
 }
+
+QList<AwaitedCopy> awaitedUnreadCopiesOf(const GuestView &guest, const QList<VolumeCopies> &copies,
+                                         const ClusterSnapshot &snapshot)
+{
+    QList<AwaitedCopy> awaited;
+    if (!guest.hosts.isEmpty())
+        return awaited;
+    for (const NodeFact<DrbdConfig> &files : reportsOfFact(snapshot, &Machine::drbdConfig)) {
+        const NodeName node = files.machine.name;
+        const NodeName peer = peerOf(snapshot, node);
+        const DrbdStatus *status = freshFact(files.machine, files.machine.drbd);
+        if (!status || peer.isEmpty() || isMachineReachable(machineOf(snapshot, peer)))
+            continue;
+        for (const DrbdResourceConfig &resource : files.reported.resources) {
+            const DrbdHost *host = firstWith(resource.hosts, &DrbdHost::node, node);
+            if (!host || firstWith(status->resources, &DrbdResource::name, resource.name)
+                || !resourceUseOf(snapshot, resource.name, host->minor).guests.contains(guest.id))
+                continue;
+            const VolumeCopies unknown{
+                .volume = resource.name.text(),
+                .guests = {guest.id},
+                .copies = {NodeCopy{node},
+                           NodeCopy{.node = peer, .isMissing = isReplacedNode(peer, snapshot)}},
+                .evidence = {files.machine.drbd.evidence}};
+            const VolumeCopies *known = firstWith(copies, &VolumeCopies::volume, unknown.volume);
+            awaited.append({known ? *known : unknown, peer});
+        }
+    }
+    return awaited;
+}
 } // namespace Core

@@ -56,22 +56,27 @@ bool hasLaterGenerationOnLostDisk(const NodeName &node, const ReplicationView &v
     return ancestry == Ancestry::FirstIsNewer || ancestry == Ancestry::Diverged;
 }
 
-// DRBD then takes the peer for Outdated, whatever that has written.
-bool wasForcedWhileAlone(const NodeName &node, const ReplicationView &view,
-                         const ClusterSnapshot &snapshot)
+// A disk that is forced UpToDate makes DRBD take the peer for Outdated, whatever that has written.
+// The log is read less often than the state, so it may end before the force, or before DRBD
+// started.
+bool mayHaveBeenForced(const NodeName &node, const ReplicationView &view,
+                       const ClusterSnapshot &snapshot)
 {
     const DrbdLog *log = freshFact(snapshot, node, &Machine::drbdLog);
     const DrbdResource side = view.sides.value(node);
-    if (!log || isConnected(connectionOf(side)))
+    if (!log || side.disk != DiskState::UpToDate || isConnected(connectionOf(side)))
         return false;
-    bool wasForced = false;
+    bool isInDoubt = side.peers.value(0).disk == DiskState::Outdated
+        && !isBannedByFenceHandler(view.name, peerOf(snapshot, node), snapshot);
     for (const DrbdLogEntry &entry : logEntriesForResource(side.name, side.minor, *log)) {
-        if (entry.kind == DrbdLogKind::Forced || entry.kind == DrbdLogKind::Connected
-            || entry.kind == DrbdLogKind::ConnectionLost
-            || entry.kind == DrbdLogKind::Disconnecting)
-            wasForced = entry.kind == DrbdLogKind::Forced;
+        using enum DrbdLogKind;
+        if (entry.kind == Forced || entry.kind == DiskInDoubt)
+            isInDoubt = true;
+        else if (entry.kind == Connected || entry.kind == ConnectionLost
+                 || entry.kind == Disconnecting)
+            isInDoubt = false;
     }
-    return wasForced;
+    return isInDoubt;
 }
 
 ComparedCopy comparedCopyOn(const NodeName &node, const ReplicationView &view, const Apart &apart,
@@ -202,7 +207,7 @@ CopyComparison compareCopies(const ReplicationView &view, const Apart &apart,
     if (apart.kind == DisconnectCause::UnrelatedData)
         return {};
     for (const auto &[copy, other] : {std::pair(a, b), std::pair(b, a)}) {
-        if (!other.isFresh && !other.isReplaced && wasForcedWhileAlone(copy.node, view, snapshot))
+        if (!other.isFresh && !other.isReplaced && mayHaveBeenForced(copy.node, view, snapshot))
             return {};
     }
     for (const auto test : newerCopyTests) {

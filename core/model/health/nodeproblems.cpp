@@ -33,6 +33,7 @@ constexpr auto expectedPowerOnTime = 30s;
 struct MissingGuests {
     int count = 0;
     Argument names;
+    QStringList subjects;
 };
 
 // Assesses one node from the reports of its peer and its BMC.
@@ -98,7 +99,7 @@ template <typename Test> MissingGuests NodeAssessment::findMissingGuests(Test is
         if (guest.hosts.isEmpty() && shouldRun(guest) && isSelectedGuest(guest))
             names << shortGuestName(guest.id, guest.name);
     }
-    return {int(names.size()), shortList(names)};
+    return {int(names.size()), shortList(names), names};
 }
 
 MissingGuests NodeAssessment::strandedGuests() const
@@ -239,6 +240,7 @@ Problem NodeAssessment::afterFencingProblem() const
     Problem problem = nodeLostProblem();
     if (down.count > 0) {
         problem.kind = ProblemKind::GuestsStarting;
+        problem.needs = down.subjects;
         problem.summary = message(
             usesResourceTerms(m_snapshot)
                 ? QT_TRANSLATE_N_NOOP("Core", "%2 is offline; %n resource(s) starting on %1 (%3)")

@@ -98,6 +98,10 @@ bool followsFromNodeLoss(const Problem &loss, const Problem &effect)
     const bool awaitsFence = isAnyOf(loss, {NodeSilent, Fencing, FencingFails});
     if (isAnyOf(effect, {IoSuspended, ResourceStopped}))
         return awaitsFence;
+    // A guest that is starting already belongs to the survivor.
+    if (effect.kind == GuestDown && effect.resource.isEmpty()
+        && loss.needs.contains(effect.subject))
+        return true;
     // A guest that waits for the node's copy stays down after the failover, and needs a decision.
     if (effect.node != loss.node
         || (effect.kind == GuestDown && !effect.resource.isEmpty() && !awaitsFence))
