@@ -14,6 +14,7 @@ namespace
 constexpr auto replicationConnectTimeout
     = 15min; // includes the node's boot, which waits for its peer
 constexpr auto resyncFollowTime = 2min;
+constexpr auto attachTime = 20s; // a node that boots may connect before it has attached its disk
 
 struct Copies {
     Message apart; // describes a resource that is not connected
@@ -21,6 +22,7 @@ struct Copies {
     std::optional<SyncProgress> sync; // the resync with the most data remaining
     bool differ = false;
     QStringList withoutDisk; // on the survivor, so they cannot resync
+    QStringList withoutPeerDisk;
 };
 
 void addToSummary(Copies &copies, const ReplicationView &view, const DrbdResource &side)
@@ -34,6 +36,10 @@ void addToSummary(Copies &copies, const ReplicationView &view, const DrbdResourc
     }
     if (isDiskLost(side.disk) && side.peers.value(0).disk == DiskState::UpToDate) {
         copies.withoutDisk << view.name.text();
+        return;
+    }
+    if (side.disk == DiskState::UpToDate && isDiskLost(side.peers.value(0).disk)) {
+        copies.withoutPeerDisk << view.name.text();
         return;
     }
     const bool same = side.disk == DiskState::UpToDate && !side.peers.isEmpty()
@@ -56,35 +62,46 @@ Copies replicationSummaryOn(const NodeName &survivor, const ClusterSnapshot &now
     return copies;
 }
 
-void reportLostDisks(Shell &shell, const NodeName &node, const QStringList &volumes)
+Expected<void> reportLostDisks(Shell &shell, const NodeName &node, const QStringList &volumes,
+                               OnLostDisk onLostDisk)
 {
-    if (!volumes.isEmpty())
-        shell.reportFinding(
-            {.id = QStringLiteral("resync.noDisk"),
-             .severity = Severity::Warning,
-             .text = Message::tr(
-                 "%1 has no disk for %2, so the data still has only one copy. Replace that disk",
-                 {node.text(), volumes.join(u", ")})});
+    if (volumes.isEmpty())
+        return {};
+    const Message text = Message::tr(
+        "%1 has no disk for %2, so the data still has only one copy. Replace that disk",
+        {node.text(), volumes.join(u", ")});
+    if (onLostDisk == OnLostDisk::Fail)
+        return conditionNotMetError(text);
+    shell.reportFinding(
+        {.id = QStringLiteral("resync.noDisk"), .severity = Severity::Warning, .text = text});
+    return {};
 }
 
-Expected<void> followResync(Shell &shell, const NodeName &survivor)
+bool hasWaitedEnough(const Copies &copies, std::chrono::milliseconds connectedFor)
+{
+    if (copies.differ)
+        return copies.sync && connectedFor > resyncFollowTime;
+    return copies.withoutPeerDisk.isEmpty() || connectedFor > attachTime;
+}
+
+Expected<void> followResync(Shell &shell, const NodeName &rejoined, const NodeName &survivor,
+                            OnLostDisk onLostDisk)
 {
     std::optional<std::chrono::milliseconds> since; // when all resources became connected
     for (SnapshotPtr now = shell.freshSnapshot();; now = shell.latestSnapshot()) {
         const Copies copies = replicationSummaryOn(survivor, *now);
         if (copies.alone)
             return conditionNotMetError(copies.apart);
-        if (copies.apart.isEmpty() && !copies.differ) {
-            reportLostDisks(shell, survivor, copies.withoutDisk);
-            return {};
-        }
         if (copies.apart.isEmpty() && !since)
             since = shell.clock().elapsed();
         if (copies.sync)
             shell.reportProgress(progressOf(*copies.sync));
-        if (copies.apart.isEmpty() && copies.sync
-            && shell.clock().elapsed() - *since > resyncFollowTime)
-            return {};
+        if (since && copies.apart.isEmpty()
+            && hasWaitedEnough(copies, shell.clock().elapsed() - *since)) {
+            return reportLostDisks(shell, survivor, copies.withoutDisk, onLostDisk).and_then([&] {
+                return reportLostDisks(shell, rejoined, copies.withoutPeerDisk, onLostDisk);
+            });
+        }
         if (!shell.sleepFor(500ms))
             return !copies.apart.isEmpty()
                 ? conditionNotMetError(copies.apart)
@@ -93,7 +110,7 @@ Expected<void> followResync(Shell &shell, const NodeName &survivor)
 }
 } // namespace
 
-Step awaitReplicationStep(const NodeName &rejoined, const NodeName &survivor)
+Step awaitReplicationStep(const NodeName &rejoined, const NodeName &survivor, OnLostDisk onLostDisk)
 {
     return watchStep(
         {.title
@@ -105,6 +122,6 @@ Step awaitReplicationStep(const NodeName &rejoined, const NodeName &survivor)
          .safeState
          = {Message::tr("no further command is sent. Move no guest to %1 until DRBD is in sync",
                         {rejoined.text()})}},
-        [survivor](Shell &shell) { return followResync(shell, survivor); });
+        [=](Shell &shell) { return followResync(shell, rejoined, survivor, onLostDisk); });
 }
 } // namespace Core

@@ -4,6 +4,7 @@
 #include "core/action/verbs/aftermath.h"
 #include "core/plan/verbs.h"
 #include "core/stack/stacks.h"
+#include "tests/fakecluster/fakeclock.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/drbdsample.h"
@@ -25,6 +26,8 @@ private slots:
     void waitsUntilTheReplicasAreConnected();
     void aStandAloneReplicaIsAnError();
     void replicasThatNeverConnectAreNamed();
+    void aLostDiskEndsTheWait_data();
+    void aLostDiskEndsTheWait();
     void aRequestRoundTripsThroughTheAuditLog();
     void aftermathReportsTheGuestState();
     void aftermathReportsTheFenceResult();
@@ -46,6 +49,22 @@ ClusterSnapshot withDisconnectedR1(DrbdConnection how)
     disconnectDrbd(s, 1, how, how);
     return s;
 }
+
+class TimedShell : public FakeShell
+{
+public:
+    using FakeShell::FakeShell;
+    const Clock &clock() const override { return time; }
+    bool sleepFor(std::chrono::milliseconds pause) override
+    {
+        time.advance(pause);
+        return FakeShell::sleepFor(pause);
+    }
+    void reportFinding(const Finding &finding) override { warnings << logText(finding.text); }
+
+    FakeClock time;
+    QStringList warnings;
+};
 
 Verb migrateVerbForGuest(int vmid)
 {
@@ -85,6 +104,32 @@ void TstRejoin::replicasThatNeverConnectAreNamed()
     const Expected<void> seen = awaitReplicationStep(node(2), node(1)).verify(shell);
     QVERIFY(!seen);
     QVERIFY(logText(seen.error().what).contains(u"r1"_s));
+}
+
+void TstRejoin::aLostDiskEndsTheWait_data()
+{
+    QTest::addColumn<int>("diskless");
+    QTest::addColumn<bool>("isDrill");
+    QTest::newRow("survivor, start") << 1 << false;
+    QTest::newRow("returning node, start") << 2 << false;
+    QTest::newRow("survivor, drill") << 1 << true;
+    QTest::newRow("returning node, drill") << 2 << true;
+}
+
+void TstRejoin::aLostDiskEndsTheWait()
+{
+    QFETCH(const int, diskless);
+    QFETCH(const bool, isDrill);
+    TimedShell shell(drbdCluster());
+    shell.patience = 120; // one minute
+    shell.side(node(diskless), u"r1"_s).disk = DiskState::Diskless;
+    shell.side(node(3 - diskless), u"r1"_s).peers.first().disk = DiskState::Diskless;
+    const Expected<void> seen
+        = awaitReplicationStep(node(2), node(1), isDrill ? OnLostDisk::Fail : OnLostDisk::Warn)
+              .verify(shell);
+    QCOMPARE(seen.has_value(), !isDrill);
+    const QString text = seen ? shell.warnings.join(u'\n') : logText(seen.error().what);
+    QVERIFY2(text.startsWith(node(diskless).text() + u" has no disk for r1"_s), qPrintable(text));
 }
 
 void TstRejoin::aRequestRoundTripsThroughTheAuditLog()
