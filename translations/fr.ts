@@ -23274,6 +23274,7 @@
     </message>
     <message>
         <source>Look for disk errors with “dmesg” on %1. Replace a failed disk before you resync this copy</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Cherchez des erreurs de disque avec «&#xa0;dmesg&#xa0;» sur %1. Remplacez un disque en panne avant de resynchroniser cette copie</translation>
     </message>
     <message>
@@ -23763,6 +23764,22 @@
     <message>
         <source>Bring %1 back, and keep its disks. Then replace the failed disk of %2</source>
         <translation>Remettez %1 en service, et conservez ses disques. Remplacez ensuite le disque défaillant de %2</translation>
+    </message>
+    <message>
+        <source>Connect %1 on %2, unless that would lose writes</source>
+        <translation>Connecter %1 sur %2, sauf si cela perd des écritures</translation>
+    </message>
+    <message>
+        <source>If the disk of %1 can be recovered, put it back and attach it. Otherwise restore %2 from a backup, because the copy on %3 is incomplete</source>
+        <translation>Si le disque de %1 est récupérable, remettez-le en place et attachez-le. Sinon, restaurez %2 depuis une sauvegarde, car la copie sur %3 est incomplète</translation>
+    </message>
+    <message>
+        <source>Look for disk errors with “dmesg” on %1. Replace a failed disk. Otherwise detach the disk and attach it again, which resyncs this copy</source>
+        <translation>Cherchez des erreurs de disque avec « dmesg » sur %1. Remplacez un disque défaillant. Sinon, détachez le disque puis attachez-le de nouveau, ce qui resynchronise cette copie</translation>
+    </message>
+    <message>
+        <source>Look for disk errors with “dmesg” on both nodes. Save what can still be read, and restore the rest from a backup</source>
+        <translation>Cherchez des erreurs de disque avec « dmesg » sur les deux nœuds. Sauvegardez ce qui reste lisible, et restaurez le reste depuis une sauvegarde</translation>
     </message>
 </context>
 <context>

@@ -43,6 +43,15 @@ Message writesLackedBy(const AwaitedCopy &awaited)
 void offerOlderCopy(Problem &problem, const GuestView &guest, const AwaitedCopy &awaited)
 {
     problem.guest = guest.id;
+    if (awaited.older().isIncomplete) {
+        problem.remedy = Remedy::None;
+        problem.nextStep = Message::tr(
+            "If the disk of %1 can be recovered, put it back and attach it. Otherwise restore %2 "
+            "from a backup, because the copy on %3 is incomplete",
+            {awaited.holder.text(), shortGuestName(guest.id, guest.name),
+             awaited.older().node.text()});
+        return;
+    }
     problem.remedy = Remedy::StartOlderCopy;
     problem.nextStep = Message::tr(
         "If the disk of %1 can be recovered, put it back and attach it first. Otherwise start %2 "
@@ -68,7 +77,7 @@ void offerReturn(Problem &problem, const GuestView &guest, const AwaitedCopy &aw
     problem.remedy = remedy;
     const QList<Argument> args{awaited.holder.text(), shortGuestName(guest.id, guest.name),
                                MessageList{writesLackedBy(awaited)}};
-    if (awaited.older().isReadable) {
+    if (awaited.older().isReadable && !awaited.older().isIncomplete) {
         problem.nextStep
             = Message::tr("Bring %1 back, and keep its disks. Only if they are lost, start %2 from "
                           "the older copy with “binomectl ha CLUSTER enable %2”, which loses %3",

@@ -121,6 +121,7 @@ Reconnection reconnectionOf(const DrbdCopy &copy, const DrbdCopy &other,
                                                                    : Reconnection::Keeps;
     // Without writes on the other side, there is no split brain for a policy to resolve.
     const bool otherCannotWrite = other.isBanned || other.isMissing
+        || other.disk() == DiskState::Inconsistent
         || (comparison.isOlderOn(other.node) && other.disk() != DiskState::UpToDate);
     if (otherCannotWrite || copy.isLinked() || other.connection() == DrbdConnection::StandAlone)
         return Reconnection::Keeps;
@@ -142,6 +143,7 @@ NodeCopy nodeCopyOf(const DrbdCopy &copy, const DrbdCopy &other, const Replicati
                     .ownWrites = ownWritesOf(copy, other, view.copies),
                     .isMissing = copy.isMissing,
                     .isReadable = copy.isFresh && !copy.isMissing,
+                    .isIncomplete = copy.disk() == DiskState::Inconsistent,
                     .servedBy = servingNode(copy, other)};
     // On Proxmox VE 3 only the init script promotes a node, and it ends before the node joins.
     result.awaitsPromotion = copy.isFresh && !copy.isPrimary() && kindOf(snapshot).hasFenceDomain()

@@ -221,8 +221,9 @@ CopyComparison compareCopies(const ReplicationView &view, const Apart &apart,
     for (const auto &[copy, other] : {std::pair(a, b), std::pair(b, a)}) {
         if (isSurvivingCopy(copy, other)
             && hasWrittenNothingAlone(other.node, view, apart, snapshot))
-            return copy.isUnchanged() ? CopyComparison{.order = CopyOrder::Same}
-                                      : orderedCopies(copy, other);
+            return copy.isUnchanged() && other.state.disk != DiskState::Inconsistent
+                ? CopyComparison{.order = CopyOrder::Same}
+                : orderedCopies(copy, other);
     }
     return {};
 }

@@ -37,6 +37,7 @@ struct NodeCopy {
     std::optional<Bytes> amount = {}; // of its own writes, if known
     bool isMissing = false; // proven: its disk has failed, or the node or the volume is new
     bool isReadable = false; // the node reports the copy now
+    bool isIncomplete = false; // no guest can run on it before a resync
     // The node whose copy a guest would use if it started here; empty if the storage or a
     // constraint prevents the start.
     NodeName servedBy = {};
