@@ -6,6 +6,7 @@
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/serviceorder.h"
 #include "core/action/steps/verbtable.h"
+#include "core/model/facts/lostnode.h"
 #include "core/stack/pve3/clusvcadm.h"
 #include "core/stack/pve3/haguests.h"
 
@@ -36,6 +37,12 @@ struct ServiceDraft : GuestDraft {
 
     QString service() const { return kindOf(snapshot).serviceName(guest.id); }
     bool frozen() const { return guest.service->frozen; }
+    NodeName startNode() const
+    {
+        if (!verb.target.isEmpty())
+            return verb.target;
+        return isLostToPeer(guest.home, snapshot) ? by : guest.home;
+    }
     // `to` has the same meaning as in HaTool::command().
     Step step(const char *title, ServiceCommand order, const NodeName &to,
               Condition condition) const
@@ -99,7 +106,7 @@ Step disableStep(const ServiceDraft &draft)
 
 void planEnable(ServiceDraft &draft)
 {
-    const NodeName on = draft.verb.target.isEmpty() ? draft.guest.home : draft.verb.target;
+    const NodeName on = draft.startNode();
     checkNotFrozen(draft);
     checkTarget(draft, on);
     if (draft.state() == ServiceState::Started || draft.state() == ServiceState::Failed)
@@ -219,7 +226,7 @@ Step verifyNoProcessStep(const ServiceDraft &draft)
 
 void planRecover(ServiceDraft &draft)
 {
-    const NodeName on = draft.verb.target.isEmpty() ? draft.guest.home : draft.verb.target;
+    const NodeName on = draft.startNode();
     if (draft.state() != ServiceState::Failed)
         draft.blockState(QT_TRANSLATE_NOOP("Core", "%1 is in state “%2”, not “failed”"));
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
