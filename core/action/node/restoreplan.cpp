@@ -176,6 +176,38 @@ ActionPlan planAdmissionAlone(const RestoreDraft &draft, const Message &doubt)
                           withDoubt);
 }
 
+// A resource that was disconnected on the survivor does not reconnect by itself.
+void addReconnections(RestoreDraft &draft)
+{
+    QList<ResourceName> resources;
+    for (const ReplicationView &view : replicationOf(draft.snapshot)) {
+        const DrbdResource side = view.sides.value(draft.peer);
+        if (connectionOf(side) != DrbdConnection::StandAlone || resources.contains(side.name))
+            continue;
+        resources << side.name;
+        draft.add(reconnectIfHarmlessStep(side.name, draft.peer));
+    }
+}
+
+// Returns the containers, which a move restarts.
+QList<int> expectReturns(RestoreDraft &draft)
+{
+    const auto returningGuests = draft.stack.holding->returningGuests;
+    const QList<GuestView> guests
+        = returningGuests ? returningGuests(draft.node(), draft.snapshot) : QList<GuestView>();
+    QList<int> containers;
+    for (const GuestView &guest : guests) {
+        (guest.isContainer ? expectRestart : expectMigration)(draft.plan, {guest}, draft.node());
+        if (guest.isContainer)
+            containers << guest.id;
+    }
+    if (!guests.isEmpty())
+        draft.note("node.moves",
+                   Message::tr("These guests will return to %1: %2",
+                               {draft.node().text(), namesOf(guests)}));
+    return containers;
+}
+
 void addRestorationSteps(RestoreDraft &draft)
 {
     const bool hasRejoined = draft.hasRejoined();
@@ -196,13 +228,14 @@ void addRestorationSteps(RestoreDraft &draft)
         addBoot(draft);
     if (!hasRejoined)
         draft.add(restoreMembershipStep(draft.stack, draft.node()));
+    addReconnections(draft);
     if (!replicationOf(draft.snapshot).isEmpty())
         draft.add(awaitCopyStep(draft.stack, draft.node()));
     if (draft.stack.replicas)
         draft.stack.replicas->addCopy(draft);
     if (isHeld && draft.stack.holding) {
         draft.add(checkFitnessStep(*draft.stack.holding, draft.node()));
-        draft.add(admissionStep(*draft.stack.holding, draft.node()));
+        draft.add(admissionStep(*draft.stack.holding, draft.node(), expectReturns(draft)));
     } else if (!hasRejoined) {
         draft.note("restore.notHeld",
                    Message::tr("HA may use %1 as soon as it has joined", {draft.node().text()}));

@@ -19,6 +19,8 @@ struct NodeHolding {
     ActionPlan (*planAdmission)(const Verb &verb, const ClusterSnapshot &snapshot);
     QString fitnessPreview;
     QString admissionPreview;
+    // The guests that HA moves back once the node is admitted, if the stack does that.
+    QList<GuestView> (*returningGuests)(const NodeName &node, const ClusterSnapshot &snapshot) = {};
 };
 
 // For a stack that copies the data with replication jobs. The draft's verb names the node.

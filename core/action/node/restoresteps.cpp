@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/restoresteps.h"
 
+#include "core/action/drbd/drbdplan.h"
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/node/nodedraft.h"
 #include "core/action/run/nestedplan.h"
@@ -25,14 +26,26 @@ constexpr auto replicaConnectionTimeout = 10min;
 // DRBD passes through Diskless and StandAlone while it starts.
 constexpr auto replicaFaultPatience = 30s;
 
-QString guestsInterruptedBy(const ActionPlan &plan)
+QString guestsInterruptedBy(const ActionPlan &plan, const QList<int> &mayRestart = {})
 {
     QStringList names;
-    for (const GuestChange &change : plan.changes.guests) {
-        if (change.kind == GuestChangeKind::Restarts || change.kind == GuestChangeKind::Stops)
+    for (const auto &[id, change] : plan.changes.guests.asKeyValueRange()) {
+        if (change.kind == GuestChangeKind::Stops
+            || (change.kind == GuestChangeKind::Restarts && !mayRestart.contains(id)))
             names << change.name;
     }
     return names.join(u", "_s);
+}
+
+Expected<void> runAsApproved(Shell &shell, const Planner &planner, const QList<int> &mayRestart)
+{
+    return planNested(shell, planner).and_then([&](const FreshPlan &part) -> Expected<void> {
+        if (const QString guests = guestsInterruptedBy(part.plan, mayRestart); !guests.isEmpty())
+            return refused(Message::tr("“%1” would interrupt %2. Run Restore redundancy again to "
+                                       "review and confirm that",
+                                       {MessageList{part.plan.title}, guests}));
+        return runNested(shell, part);
+    });
 }
 
 // Why the copy will not complete by itself.
@@ -173,13 +186,7 @@ bool areReplicasInSync(const ClusterSnapshot &snapshot)
 
 Expected<void> runWithoutOutage(Shell &shell, const Planner &planner)
 {
-    return planNested(shell, planner).and_then([&shell](const FreshPlan &part) -> Expected<void> {
-        if (const QString guests = guestsInterruptedBy(part.plan); !guests.isEmpty())
-            return refused(Message::tr("“%1” would interrupt %2. Run Restore redundancy again to "
-                                       "review and confirm that",
-                                       {MessageList{part.plan.title}, guests}));
-        return runNested(shell, part);
-    });
+    return runAsApproved(shell, planner, {});
 }
 
 Step awaitSameSystemStep(const NodeName &node)
@@ -221,6 +228,26 @@ Step restoreMembershipStep(const RestoreStack &stack, const NodeName &node)
             [hasRejoined](Shell &shell) { return awaitWithin(shell, 2min, hasRejoined); }};
 }
 
+Step reconnectIfHarmlessStep(const ResourceName &resource, const NodeName &node)
+{
+    const auto connect = [resource, node](Shell &shell) -> Expected<void> {
+        const Expected<FreshPlan> part = planNested(shell, [&](const ClusterSnapshot &now) {
+            return planDrbd({.kind = VerbKind::Connect, .node = node, .resource = resource}, now);
+        });
+        // The wait for the copy reports a resource that stays alone.
+        if (!part || part->plan.confirmation.kind == ConfirmationKind::TypeName)
+            return {};
+        return runNested(shell, *part);
+    };
+    return selfVerifyingStep(
+        {.title = Message::tr("Connect %1 on %2, unless that would lose writes",
+                              {resource.text(), node.text()}),
+         .copies = CopyEffects::none(), // the nested plan declares the reconnection
+         .preview = u"drbdadm connect "_s + resource.text(),
+         .timeout = 3min},
+        connect);
+}
+
 Step awaitCopyStep(const RestoreStack &stack, const NodeName &node)
 {
     return watchStep({.title = Message::tr("Copy the data to %1", {node.text()}),
@@ -246,7 +273,7 @@ Step checkFitnessStep(const NodeHolding &holding, const NodeName &node)
         check);
 }
 
-Step admissionStep(const NodeHolding &holding, const NodeName &node)
+Step admissionStep(const NodeHolding &holding, const NodeName &node, const QList<int> &mayRestart)
 {
     const Planner admit = [&holding, node](const ClusterSnapshot &now) {
         return holding.planAdmission({VerbKind::RestoreNode, node}, now);
@@ -255,7 +282,7 @@ Step admissionStep(const NodeHolding &holding, const NodeName &node)
                               .copies = CopyEffects::startsWaiting(node),
                               .preview = holding.admissionPreview,
                               .timeout = 15min},
-                             [admit](Shell &shell) { return runWithoutOutage(shell, admit); });
+                             [=](Shell &shell) { return runAsApproved(shell, admit, mayRestart); });
 }
 
 Step moveBackStep(const RestoreStack &stack, const GuestView &guest, const NodeName &node)

@@ -19,9 +19,12 @@ Expected<void> runWithoutOutage(Shell &shell, const Planner &planner);
 
 Step awaitSameSystemStep(const NodeName &node);
 Step restoreMembershipStep(const RestoreStack &stack, const NodeName &node);
+// Both copies must be readable to tell, so this comes after the return of the other node.
+Step reconnectIfHarmlessStep(const ResourceName &resource, const NodeName &node);
 Step awaitCopyStep(const RestoreStack &stack, const NodeName &node);
 Step checkFitnessStep(const NodeHolding &holding, const NodeName &node);
-Step admissionStep(const NodeHolding &holding, const NodeName &node);
+// Stops rather than interrupt a guest that is not in `mayRestart`.
+Step admissionStep(const NodeHolding &holding, const NodeName &node, const QList<int> &mayRestart);
 // Leaves the guest where it is if it cannot move live.
 Step moveBackStep(const RestoreStack &stack, const GuestView &guest, const NodeName &node);
 } // namespace Core

@@ -9,8 +9,19 @@
 #include "core/model/health/nodedeparture.h"
 #include "core/model/prediction/clusterkind.h"
 
+#include <algorithm>
+
 namespace Core
 {
+namespace
+{
+bool hasLostDisk(const Machine &node)
+{
+    const DrbdStatus *drbd = freshFact(node, node.drbd);
+    return drbd && std::ranges::any_of(drbd->resources, isDiskLost, &DrbdResource::disk);
+}
+} // namespace
+
 Message hintForLostNode(const Machine &node, const ClusterSnapshot &snapshot)
 {
     const QList<Argument> name{node.name.text()};
@@ -34,7 +45,16 @@ Message hintForUnreachableNode(const Machine &node, const Machine &peer,
 
 Remedy remedyForLostNode(const Machine &node, const Machine &peer, const ClusterSnapshot &snapshot)
 {
-    if (kindOf(snapshot).canRestoreNodes() && reportsQuorum(peer) && nodesOf(snapshot).size() == 2)
+    const bool canRestore = kindOf(snapshot).canRestoreNodes() && reportsQuorum(peer)
+        && nodesOf(snapshot).size() == 2;
+    // No restoration of this node can end with two copies, so it only has to come back.
+    if (canRestore && hasLostDisk(peer) && !hasNewSystem(node, snapshot)) {
+        if (isMachineReachable(node))
+            return kindOf(snapshot).hasFenceDomain() ? Remedy::EndMaintenance : Remedy::JoinCluster;
+        if (isConfirmedOff(node, snapshot))
+            return Remedy::PowerOn;
+    }
+    if (canRestore)
         return Remedy::RestoreNode;
     return isConfirmedOff(node, snapshot) ? Remedy::PowerOn : Remedy::None;
 }

@@ -90,4 +90,14 @@ bool returnsAfterMaintenance(const PveHaService &service, const NodeName &node,
         return true;
     return service.home == node && !findFailbackRule(service.name, service.node, node, status);
 }
+
+QList<ServiceName> servicesReturningTo(const NodeName &node, const PveHaStatus &status)
+{
+    QList<ServiceName> returning;
+    for (const PveHaService &service : status.services) {
+        if (!status.disarmed && returnsAfterMaintenance(service, node, status))
+            returning << service.name;
+    }
+    return returning;
+}
 } // namespace Core

@@ -19,4 +19,5 @@ const PveHaRule *findFailbackRule(const ServiceName &service, const NodeName &ot
 // Whether the manager moves the service to `node` when the maintenance of `node` ends.
 bool returnsAfterMaintenance(const PveHaService &service, const NodeName &node,
                              const PveHaStatus &status);
+QList<ServiceName> servicesReturningTo(const NodeName &node, const PveHaStatus &status);
 } // namespace Core

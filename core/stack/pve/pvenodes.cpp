@@ -119,12 +119,8 @@ HaGoal planMaintenanceExit(const LeavingNode &returningNode)
 {
     HaGoal goal = maintenanceGoal(returningNode.node, false);
     checkLrm(returningNode.plan, returningNode.node, returningNode.snapshot);
-    QList<ServiceName> returning;
-    for (const PveHaService &service : returningNode.status.services) {
-        if (!returningNode.status.disarmed
-            && returnsAfterMaintenance(service, returningNode.node, returningNode.status))
-            returning << service.name;
-    }
+    const QList<ServiceName> returning
+        = servicesReturningTo(returningNode.node, returningNode.status);
     if (returning.isEmpty())
         return goal;
     note(returningNode.plan, "node.moves",

@@ -14,11 +14,13 @@
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/strandedguest.h"
 #include "core/stack/corosync/corosyncstart.h"
+#include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/jobsteps.h"
 #include "core/stack/pve/joinhold.h"
 #include "core/stack/pve/newerwriteschecks.h"
 #include "core/stack/pve/pveplan.h"
+#include "core/stack/pve/pvesteps.h"
 #include "core/stack/pve/replicationrun.h"
 #include "core/stack/pve/savewritesstep.h"
 #include "core/stack/pve/strandedplan.h"
@@ -289,6 +291,13 @@ NodeHold pveHoldOf(const NodeName &node, const ClusterSnapshot &snapshot)
     return isInHaMaintenance(node, snapshot) ? NodeHold::Returning : NodeHold::None;
 }
 
+QList<GuestView> guestsReturningTo(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    return status ? guestsOfServices(servicesReturningTo(node, *status), snapshot)
+                  : QList<GuestView>();
+}
+
 Expected<void> checkFitForPveGuests(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     if (const Message fault = haDaemonFaultOf(node, snapshot); !fault.isEmpty())
@@ -304,13 +313,14 @@ ActionPlan planPveRestoration(const Verb &verb, const ClusterSnapshot &snapshot)
         .hasRejoined = isOnlineForHa,
         .rejoin = rejoinPve,
         .rejoinPreview = previewOf(startCorosyncCommand()),
-        .holding = NodeHolding{.holdOf = pveHoldOf,
-                               .holdStep = holdFromFailbackStep,
-                               .checkFit = checkFitForPveGuests,
-                               .planAdmission = pvePlannerFor(VerbKind::EndMaintenance),
-                               .fitnessPreview = u"ha-manager status; pvesr status"_s,
-                               .admissionPreview
-                               = u"ha-manager crm-command node-maintenance disable NODE"_s},
+        .holding
+        = NodeHolding{.holdOf = pveHoldOf,
+                      .holdStep = holdFromFailbackStep,
+                      .checkFit = checkFitForPveGuests,
+                      .planAdmission = pvePlannerFor(VerbKind::EndMaintenance),
+                      .fitnessPreview = u"ha-manager status; pvesr status"_s,
+                      .admissionPreview = u"ha-manager crm-command node-maintenance disable NODE"_s,
+                      .returningGuests = guestsReturningTo},
         .replicas = ReplicaRestoration{
             .isComplete = isRestored, .addPause = addReplicationPause, .addCopy = addReplicaCopy}};
     ActionPlan plan = planRestoration(stack, verb, snapshot);
