@@ -92,8 +92,10 @@ void checkResource(const Draft &draft, const ReplicationView &view)
             Message::tr("Cannot determine the state of %1 on both nodes", {view.name.text()}),
             "P28");
     const auto connected = [](const DrbdResource &side) {
-        return !side.peers.isEmpty()
-            && side.peers.constFirst().connection == DrbdConnection::Connected;
+        // A verification only reads, and every write still reaches both disks.
+        const DrbdConnection state = connectionOf(side);
+        return state == DrbdConnection::Connected || state == DrbdConnection::VerifyS
+            || state == DrbdConnection::VerifyT;
     };
     if (here->disk != DiskState::UpToDate || there->disk != DiskState::UpToDate)
         draft.block("migrate.disk",
