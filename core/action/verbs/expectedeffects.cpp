@@ -31,6 +31,14 @@ bool takesNodeDown(NodeChange change)
     return change != NodeChange::StopsServing && change != NodeChange::ServesAgain;
 }
 
+// These verbs only stop or start the cluster's services.
+bool leavesMachineRunning(VerbKind kind)
+{
+    using enum VerbKind;
+    return kind == Maintenance || kind == EndMaintenance || kind == LeaveCluster
+        || kind == JoinCluster;
+}
+
 EffectEnd endOfAbsence(NodeChange change)
 {
     if (change == NodeChange::Leaves)
@@ -66,9 +74,7 @@ ExpectedEffects effectsOnNodes(const ActionPlan &plan)
         if (!takesNodeDown(change) || plan.job.kind == JobKind::Update)
             continue;
         effects << nodeAbsenceEffect(node.text(), endOfAbsence(change));
-        if (plan.verb
-            && (plan.verb->kind == VerbKind::Maintenance
-                || plan.verb->kind == VerbKind::LeaveCluster))
+        if (plan.verb && leavesMachineRunning(plan.verb->kind))
             effects.last().codes.removeAll(u"node.down"_s);
         effects << ExpectedEffect{.codes = {u"quorum.lost"_s, u"node.unreachable"_s},
                                   .subjects = {node.text()},
