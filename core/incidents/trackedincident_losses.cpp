@@ -98,7 +98,9 @@ void TrackedIncident::addLoss(const ObservedLoss &loss, LossRole role, const Tra
         return;
     m_record.planned = false;
     m_record.severity = VerdictState::Bad;
-    if (!m_record.announcedLosses.contains(loss.owner))
+    // After a failover to replicas, an alert has already warned of a loss, and the last one details
+    // it.
+    if (replicaRestartsText(m_record).isEmpty() && !m_record.announcedLosses.contains(loss.owner))
         m_record.announcedLosses << loss.owner;
 }
 } // namespace Core
