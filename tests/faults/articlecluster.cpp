@@ -72,6 +72,21 @@ QStringList repairsOfNode(const Lab::World &world, const Lab::Node &node)
         events << u"rgmanager-start"_s + name;
     return events;
 }
+
+// A resync that was interrupted before it began leaves marked blocks between two UpToDate copies.
+QStringList resyncOfDifferingBlocks(const Lab::World &world, const Lab::Resource &resource)
+{
+    for (const int node : {1, 2}) {
+        const Lab::DrbdSide &side = resource.side(node);
+        const bool isInUse = std::ranges::any_of(world.guests, [&](const Lab::Guest &guest) {
+            return Lab::runsOn(guest, node) && guest.disks.front().resource == resource.name;
+        });
+        if (side.connection == Lab::Connection::Connected && side.outOfSyncKiB > 0 && !isInUse)
+            return {u"drbd-secondary %1; drbd-invalidate %1; wait 200; drbd-primary %1"_s.arg(
+                nodeName(node).text() + u' ' + QString::fromStdString(resource.name))};
+    }
+    return {};
+}
 } // namespace
 
 ArticleCluster::ArticleCluster(const Lab::World &world, quint64 seed) : FaultyCluster(world, seed)
@@ -204,6 +219,8 @@ QStringList ArticleCluster::repairs() const
         events << repairsOfNode(world(), node);
     if (!troubles().filter(QRegularExpression(u"^(node|copy)"_s)).isEmpty())
         return events;
+    for (const Lab::Resource &resource : world().resources)
+        events << resyncOfDifferingBlocks(world(), resource);
     for (const Lab::Service &service : world().services) {
         if (service.frozen)
             events << u"service-unfreeze %1"_s.arg(service.vmid);
@@ -222,5 +239,12 @@ void ArticleCluster::forgetFaults()
 {
     for (Lab::Service &service : simulation().changeWorld().services)
         service.stopFails = false;
+    // The node of a migration that dies leaves its lock, which the administrator removes.
+    for (Lab::Guest &guest : simulation().changeWorld().guests) {
+        const auto migration = world().migrations.find(guest.vmid);
+        if (migration != world().migrations.end()
+            && migration->second.end != Lab::MigrationEnd::Running && guest.lock == "migrate")
+            guest.lock.clear();
+    }
 }
 } // namespace Faults

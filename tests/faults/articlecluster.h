@@ -32,9 +32,9 @@ protected:
     Lab::Answer start(int node, const Core::Command &command) override;
     ProbeOutputs probeOutputs(int node) override;
     void observe() override;
+    std::optional<std::string> apply(const std::vector<std::string> &event) override;
 
 private:
-    std::optional<std::string> apply(const std::vector<std::string> &event) override;
     std::pair<QByteArray, QByteArray> configurationChange() override;
 
     Histories::WriteBook m_writes;

@@ -74,6 +74,7 @@ QList<PairFault> faultsOfNode(const Lab::World &world, int node)
     return {{u"power"_s, node, u"power-cut "_s + name, u"boot "_s + name},
             {u"bmc"_s, node, u"power-cut %1 --with-bmc"_s.arg(name), u"boot "_s + name},
             {u"disk"_s, node, u"disk-fail %1 r1; disk-fail %1 r2"_s.arg(name)},
+            {u"errors"_s, node, u"write-errors "_s + name},
             {u"wipe"_s, node, u"wipe "_s + name},
             {u"memory"_s, node, u"memory %1 %2"_s.arg(name).arg(ownMiB + 256),
              u"memory %1 %2"_s.arg(name).arg(Lab::Node().memoryMiB)},
@@ -86,6 +87,24 @@ QList<PairFault> faultsOfNode(const Lab::World &world, int node)
 ArticlePairs::ArticlePairs() : ArticleCluster(worldWithSmallDisks(), 1)
 {
     probes().add({nodeName(1), nodeName(1), {}});
+}
+
+// With DRBD's default policy, a disk that fails some writes stays attached, and is Inconsistent.
+std::optional<std::string> ArticlePairs::apply(const std::vector<std::string> &event)
+{
+    if (event.front() != "write-errors")
+        return ArticleCluster::apply(event);
+    const int node = nodeNumber(NodeName(QString::fromStdString(event.at(1))));
+    m_guestWrites.noteWriteErrors(node);
+    for (Lab::Resource &resource : simulation().changeWorld().resources) {
+        Lab::DrbdSide &side = resource.side(node);
+        const Lab::Backing backing = side.backing;
+        const std::string policy = std::exchange(side.running.disk.onIoError, "pass_on");
+        simulation().replication().failDisk(resource, node);
+        side.backing = backing;
+        side.running.disk.onIoError = policy;
+    }
+    return std::nullopt;
 }
 
 QList<PairFault> ArticlePairs::pairFaults() const
@@ -116,6 +135,8 @@ QString ArticlePairs::whyImpossible(const PairFault &fault) const
         || (fault.kind == u"bmc" && !node.bmc.powered)
         || (fault.kind == u"wipe" && node.installed.wiped)
         || (fault.kind == u"memory" && node.memoryMiB < Lab::Node().memoryMiB)
+        || (fault.kind == u"errors"
+            && world().resources.front().side(node.id).disk == Lab::Disk::Inconsistent)
         || (fault.kind == u"disk"
             && world().resources.front().side(node.id).backing == Lab::Backing::Broken);
     return isPresent ? present : QString();

@@ -30,6 +30,7 @@ public:
     bool hasCopyOfEveryGuest() const override;
 
 private:
+    std::optional<std::string> apply(const std::vector<std::string> &event) override;
     Lab::Answer start(int node, const Core::Command &command) override;
     ProbeOutputs probeOutputs(int node) override;
     void observe() override;

@@ -166,6 +166,13 @@ QList<Verb> ArticlePairs::verbsAskedBy(const QString &sentence, const Problem &p
             && resource->side(node).connection == Lab::Connection::StandAlone)
             verbs << Verb{
                 .kind = VerbKind::Connect, .node = nodeName(node), .resource = problem.resource};
+        if (sentence.contains(
+                u"on %1. Replace a failed disk. Otherwise detach"_s.arg(nodeName(node).text()))) {
+            for (const VerbKind kind : {VerbKind::Detach, VerbKind::Attach})
+                verbs << Verb{.kind = kind,
+                              .node = nodeName(node),
+                              .resource = ResourceName(problem.subject)};
+        }
         if (sentence.contains(u"Run “Start the whole cluster”"))
             verbs << Verb{VerbKind::ColdStart, nodeName(node)};
     }

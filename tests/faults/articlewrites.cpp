@@ -77,7 +77,8 @@ void ArticleWrites::observe()
         if (m_gone.contains(branch.tip) || isKept(branch.tip, guest))
             continue;
         m_gone.insert(branch.tip);
-        const bool hasBothDisks = sideOf(guest, 1).backing == Lab::Backing::Good
+        const bool hasBothDisks = m_damagedDisks.size() < 2
+            && sideOf(guest, 1).backing == Lab::Backing::Good
             && sideOf(guest, 2).backing == Lab::Backing::Good;
         m_losses << LostWrites{hasBothDisks ? LostWrites::Kind::Destroyed
                                             : LostWrites::Kind::GoneWithDisk,

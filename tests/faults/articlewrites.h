@@ -17,6 +17,7 @@ public:
     QList<LostWrites> takeLosses() { return std::exchange(m_losses, {}); }
     void giveUp(int guest) { m_givenUp.insert(guest); }
     bool isExclusiveOn(int node, const Lab::Guest &guest) const; // its peer never had them
+    void noteWriteErrors(int node) { m_damagedDisks.insert(node); }
     bool hasCopyOf(const Lab::Guest &guest) const;
 
 private:
@@ -32,6 +33,7 @@ private:
     std::map<int, Histories::Mark> m_lastWrites; // by guest
     std::map<std::pair<int, int>, Histories::Mark> m_lastContents; // by guest and node
     std::set<Histories::Mark> m_gone; // the last writes of the branches that no copy holds
+    std::set<int> m_damagedDisks; // by node; errors on both leave no complete copy
     std::set<int> m_givenUp;
     QList<LostWrites> m_losses;
 };

@@ -26,6 +26,8 @@ Life::Life(FaultyCluster &cluster, quint32 seed, Repairs repairs)
     : m_random(seed), m_cluster(cluster), m_repairs(repairs)
 {
     m_cluster.watcherTick = [this] {
+        if (m_hasStoppedAsAsked && m_hasStoppedAsAsked())
+            m_judge.intended = {QString()};
         m_judge.measureOutages(m_cluster.unreachableGuests(), m_cluster.clock().now());
         const QList<Watch::Alert> alerts = m_watcher.tick();
         for (const Watch::Alert &alert : alerts) {
@@ -116,10 +118,14 @@ void Life::runRoutine(const Routine &routine, bool withFault)
     const int faultAt = withFault ? m_random.bounded(2 * int(routine.verbs.size()) - 1) : -1;
     m_judge.intended = routine.intended;
     for (int i = 0; i < routine.verbs.size(); ++i) {
-        const bool isDone = runVerb(routine.verbs.at(i), faultAt == 2 * i);
+        const Verb &verb = routine.verbs.at(i);
+        const auto hasTakenEffect = m_cluster.effectTest();
+        const bool isDone = runVerb(verb, faultAt == 2 * i);
         // After a failed action, only an earlier result or a disabled service is still intended.
-        if (!isDone && i == 0 && routine.verbs.first().kind != VerbKind::DisableService)
+        if (!isDone && i == 0 && verb.kind != VerbKind::DisableService)
             m_judge.intended.clear();
+        if (!isDone && verb.kind == VerbKind::StopBoth)
+            m_hasStoppedAsAsked = std::bind_front(hasTakenEffect, verb);
         if (faultAt == 2 * i + 1)
             return causeFault();
         if (faultAt == 2 * i || !isDone)
@@ -157,6 +163,11 @@ bool Life::runVerb(const Verb &verb, bool withFault)
         complain(u"Done, but it has not taken effect"_s);
     if (!isDone && !withFault)
         complain(u"a routine action failed"_s);
+    // The plan has paused the replication, and names the job that saves the writes and resumes it.
+    const Verb restore{VerbKind::RestoreNode, verb.node};
+    if (isDone && !withFault && verb.kind == VerbKind::PowerOn
+        && firstWith(plan.findings, &Finding::id, u"replicate.paused"_s))
+        return runVerb(restore, false);
     return isDone;
 }
 
@@ -191,7 +202,9 @@ void Life::closeJobs()
 
 bool Life::runOfferedJob()
 {
-    // No job can repair a power supply.
+    // No job can repair a cable or a power supply.
+    for (const std::string &link : std::set(m_cluster.world().cut))
+        type(u"heal "_s + QString::fromStdString(link));
     for (const int id : {1, 2}) {
         if (!m_cluster.world().node(id).mains)
             type(u"boot %1; power-off %1"_s.arg(nodeName(id).text()));
@@ -241,6 +254,7 @@ void Life::repair()
                  + m_judge.openAlerts().value(0).title);
     m_cluster.forgetFaults();
     checkRollbacks();
+    m_hasStoppedAsAsked = {};
     m_judge.intended.clear();
     m_judge.expectsSilence = true;
     m_cluster.pass(45s); // a guest that is still booting would ignore a shutdown

@@ -47,6 +47,7 @@ private:
     LifeJudge m_judge;
     int m_events = 0;
     int m_offeredJobs = 0;
+    std::function<bool()> m_hasStoppedAsAsked; // for a stop of the cluster that was interrupted
     QString m_toldOfLoss; // by plans and alerts, since the cluster was last healthy
     QStringList m_complaints;
     QStringList m_story;

@@ -58,7 +58,8 @@ QString repairOfGuest(const Office::GuestConfig &guest, const Office::State &sta
     if (guest.onboot && state.hostOf(guest.id) == 0)
         return tool + u" start %1"_s;
     if (state.shared.jobs.contains(guest.id) && !state.isReplicated(guest.id))
-        return u"pvesr schedule-now %1-0"_s;
+        return state.shared.jobs.at(guest.id).disabled ? u"pvesr enable %1-0"_s
+                                                       : u"pvesr schedule-now %1-0"_s;
     return {};
 }
 

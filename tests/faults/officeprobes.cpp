@@ -138,7 +138,15 @@ void addGuestOutputs(ProbeOutputs &outputs, Office::Host host)
 void addHistoryOutputs(ProbeOutputs &outputs, Office::Host host)
 {
     const std::string &active = host.machine().logs["var/log/pve/tasks/active"];
-    outputs["pve-tasks"].out = active;
+    // The script adds the older tasks from the index.
+    std::string &tasks = outputs["pve-tasks"].out = active;
+    const QByteArrayList index
+        = QByteArray::fromStdString(host.machine().logs["var/log/pve/tasks/index"]).split('\n');
+    for (const QByteArray &line : QByteArrayList(index.crbegin(), index.crend()).mid(0, 500)) {
+        if (!line.isEmpty()
+            && active.find(line.first(line.indexOf(' ')).toStdString()) == std::string::npos)
+            tasks += line.toStdString() + "\n";
+    }
     outputs["guest-tasks"].out
         = linesWith(active, ":qm") + linesWith(active, ":vzs") + linesWith(active, ":vzm");
     outputs["pve-backups"].out = backupsOutput(host);

@@ -59,6 +59,7 @@ private slots:
         QTest::newRow("a node dies while its peer restarts") << article << 494U;
         QTest::newRow("a guest dies during an update") << office << 235U;
         QTest::newRow("the HA master reboots before its lock expires") << office << 203U;
+        QTest::newRow("a guest is started by hand after a failover") << office << 11U;
     }
 
     void faultsAreAnnouncedAndPlannedWorkIsNot()
@@ -73,7 +74,19 @@ private slots:
         QVERIFY2(life.complaints().isEmpty(), qPrintable(life.complaints().value(0)));
     }
 
-    void theOfferedJobsRestoreRedundancy_data() { addChosenLives(); }
+    void theOfferedJobsRestoreRedundancy_data()
+    {
+        addChosenLives();
+        if (qEnvironmentVariableIsSet("BINOME_LIVES"))
+            return;
+        const QString &article = clusterNames.first();
+        const QString &office = clusterNames.last();
+        QTest::newRow("a node dies while its maintenance ends") << article << 52U;
+        QTest::newRow("the survivor has lost a disk") << article << 177U;
+        QTest::newRow("a guest moves during a verification") << article << 184U;
+        QTest::newRow("the survivor was disconnected") << article << 336U;
+        QTest::newRow("containers return after a maintenance") << office << 85U;
+    }
 
     void theOfferedJobsRestoreRedundancy()
     {
@@ -81,7 +94,8 @@ private slots:
         QFETCH(const QString, name);
         const auto cluster = makeCluster(name, seed);
         Life life(*cluster, seed, Repairs::Offered);
-        for (int events = 2; events <= 40 && life.offeredJobs() < 2; events += 2)
+        for (int events = 2;
+             events <= (life.offeredJobs() > 0 ? 40 : 200) && life.offeredJobs() < 2; events += 2)
             life.live(events);
         if (!life.complaints().isEmpty())
             qInfo().noquote() << life.story().join(u'\n');

@@ -19,8 +19,8 @@ const QStringList interruptions{u"survivor"_s, u"move"_s, u"console"_s};
 // The cases that run by default. Each of the first lines has found a fault.
 const QStringList regressions{
     u"article-(bmc1-wipe2|drbd-bmc1|drbd-power2|drbd-stop1|lan-bmc2|migrate1-stop1|disk1-power2)-operator"_s,
-    u"article-(drbd-bmc2|drbd-lan|drbd-wipe1|lan-disk2|power1-power2)-unattended"_s,
-    u"article-(drbd-disk1|power2-drbd|quorum-wipe1|memory2-power1|drbd-wipe2)-operator"_s,
+    u"article-(drbd-bmc2|drbd-lan|drbd-wipe1|lan-disk2|power1-power2|errors1-stop1)-unattended"_s,
+    u"article-(drbd-disk1|power2-drbd|quorum-wipe1|memory2-power1|drbd-wipe2|errors1-power2)-operator"_s,
     u"article-restore-(1-0-survivor|1-3-move|2-2-console)"_s,
     u"office-(bmc1-pool2|lan-sync|local1-power1|power1-quorum|start1-power1|stop1-pool1)-operator"_s,
     u"office-(power1-wipe2|wipe1-rollback1|start1-wipe1|suspend1-wipe2)-operator"_s,

@@ -186,12 +186,16 @@ void offerAttach(Problem &problem, const ReplicationView &view)
 void addInconsistencyAdvice(Problem &problem, const ReplicationView &view)
 {
     for (const auto &[node, side] : view.sides.asKeyValueRange()) {
-        if (side.disk == DiskState::Inconsistent && side.peers.size() == 1
-            && side.peers.first().connection == DrbdConnection::Connected)
-            problem.nextStep = Message::tr(
-                "Look for disk errors with “dmesg” on %1. Replace a failed disk before you resync "
-                "this copy",
-                {node.text()});
+        if (side.disk != DiskState::Inconsistent || side.peers.size() != 1
+            || side.peers.first().connection != DrbdConnection::Connected)
+            continue;
+        problem.nextStep = side.peers.first().disk == DiskState::UpToDate
+            ? Message::tr(
+                "Look for disk errors with “dmesg” on %1. Replace a failed disk. Otherwise "
+                "detach the disk and attach it again, which resyncs this copy",
+                {node.text()})
+            : Message::tr("Look for disk errors with “dmesg” on both nodes. Save what can still be "
+                          "read, and restore the rest from a backup");
     }
 }
 
