@@ -23734,7 +23734,7 @@
         <translation>Ces VM ont redémarré sur leurs réplicas&#xa0;: %1</translation>
     </message>
     <message>
-        <source>%1 lacks a disk of it</source>
+        <source>one of its disks is missing on %1</source>
         <translation>il manque un de ses disques sur %1</translation>
     </message>
     <message>

@@ -67,7 +67,7 @@ void offerMoveToDisks(Problems &problems, const GuestView &guest, const Stranded
             || !(startsGuest(problem) || isAboutWrites || problem.kind == ProblemKind::Replica))
             continue;
         if (startsGuest(problem) && !stranded.missing.isEmpty()) {
-            problem.consequence = Message::tr("%1 lacks a disk of it", args.last(1));
+            problem.consequence = Message::tr("one of its disks is missing on %1", args.last(1));
             problem.summary = Message::tr(
                 "%1 is stopped: %2",
                 {longGuestName(guest.id, guest.name), MessageList{problem.consequence}});
