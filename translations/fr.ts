@@ -23775,11 +23775,11 @@
     </message>
     <message>
         <source>Look for disk errors with “dmesg” on %1. Replace a failed disk. Otherwise detach the disk and attach it again, which resyncs this copy</source>
-        <translation>Cherchez des erreurs de disque avec « dmesg » sur %1. Remplacez un disque défaillant. Sinon, détachez le disque puis attachez-le de nouveau, ce qui resynchronise cette copie</translation>
+        <translation>Cherchez des erreurs de disque avec «&#xa0;dmesg&#xa0;» sur %1. Remplacez un disque défaillant. Sinon, détachez le disque puis attachez-le de nouveau, ce qui resynchronise cette copie</translation>
     </message>
     <message>
         <source>Look for disk errors with “dmesg” on both nodes. Save what can still be read, and restore the rest from a backup</source>
-        <translation>Cherchez des erreurs de disque avec « dmesg » sur les deux nœuds. Sauvegardez ce qui reste lisible, et restaurez le reste depuis une sauvegarde</translation>
+        <translation>Cherchez des erreurs de disque avec «&#xa0;dmesg&#xa0;» sur les deux nœuds. Sauvegardez ce qui reste lisible, et restaurez le reste depuis une sauvegarde</translation>
     </message>
 </context>
 <context>

@@ -392,8 +392,7 @@ void addDrillSteps(ActionPlan &plan, const DrillRequest &request, const ClusterS
         steps.push_back(releaseHoldStep(test, *request.method.hold));
     append(steps, request.method.recovery);
     if (!replicationOf(snapshot).isEmpty())
-        steps.push_back(
-            awaitReplicationStep(request.verb.node, request.survivor, OnLostDisk::Fail));
+        steps.push_back(awaitReplicationStep(test->verb.node, test->survivor, OnLostDisk::Fail));
     steps.back() = withResultReport(steps.back(), test);
     plan.steps = std::move(steps);
     plan.measuredOutage = [test] { return longestFailover(*test); };
