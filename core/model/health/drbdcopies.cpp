@@ -217,7 +217,8 @@ QList<AwaitedCopy> awaitedUnreadCopiesOf(const GuestView &guest, const QList<Vol
                            NodeCopy{.node = peer, .isMissing = isReplacedNode(peer, snapshot)}},
                 .evidence = {files.machine.drbd.evidence}};
             const VolumeCopies *known = firstWith(copies, &VolumeCopies::volume, unknown.volume);
-            awaited.append({known ? *known : unknown, peer});
+            if (!known || known->on(peer).ownWrites != OwnWrites::None)
+                awaited.append({known ? *known : unknown, peer});
         }
     }
     return awaited;
