@@ -98,9 +98,9 @@ void TrackedIncident::addLoss(const ObservedLoss &loss, LossRole role, const Tra
         return;
     m_record.planned = false;
     m_record.severity = VerdictState::Bad;
-    // After a failover to replicas, an alert has already warned of a loss, and the last one details
-    // it.
-    if (replicaRestartsText(m_record).isEmpty() && !m_record.announcedLosses.contains(loss.owner))
+    // The alert of a failover to replicas has already named the guests that lose writes.
+    const bool isNamed = guestsWithNewerWrites(m_record).contains(loss.owner);
+    if (!isNamed && !m_record.announcedLosses.contains(loss.owner))
         m_record.announcedLosses << loss.owner;
 }
 } // namespace Core
