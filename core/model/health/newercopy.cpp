@@ -58,16 +58,18 @@ bool hasLaterGenerationOnLostDisk(const NodeName &node, const ReplicationView &v
 
 // A disk that is forced UpToDate makes DRBD take the peer for Outdated, whatever that has written.
 // The log is read less often than the state, so it may end before the force, or before DRBD
-// started.
+// started. A log that cannot be read proves as little.
 bool mayHaveBeenForced(const NodeName &node, const ReplicationView &view,
                        const ClusterSnapshot &snapshot)
 {
     const DrbdLog *log = freshFact(snapshot, node, &Machine::drbdLog);
     const DrbdResource side = view.sides.value(node);
-    if (!log || side.disk != DiskState::UpToDate || isConnected(connectionOf(side)))
+    if (side.disk != DiskState::UpToDate || isConnected(connectionOf(side)))
         return false;
     bool isInDoubt = side.peers.value(0).disk == DiskState::Outdated
         && !isBannedByFenceHandler(view.name, peerOf(snapshot, node), snapshot);
+    if (!log)
+        return isInDoubt;
     for (const DrbdLogEntry &entry : logEntriesForResource(side.name, side.minor, *log)) {
         using enum DrbdLogKind;
         if (entry.kind == Forced || entry.kind == DiskInDoubt)
