@@ -51,11 +51,9 @@ Remedy remedyForLostNode(const Machine &node, const Machine &peer, const Cluster
     if (canRestore && hasLostDisk(peer) && !hasNewSystem(node, snapshot)) {
         if (isMachineReachable(node))
             return kindOf(snapshot).hasFenceDomain() ? Remedy::EndMaintenance : Remedy::JoinCluster;
-        if (isConfirmedOff(node, snapshot))
-            return Remedy::PowerOn;
-    }
-    if (canRestore)
+    } else if (canRestore) {
         return Remedy::RestoreNode;
+    }
     return isConfirmedOff(node, snapshot) ? Remedy::PowerOn : Remedy::None;
 }
 } // namespace Core
