@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/officeoperator.h"
+#include "tests/faults/officepairs.h"
+#include "tests/faults/pairrun.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 
@@ -23,8 +25,10 @@ QString fateOfRun(const QStringList &completeCopies)
     return completeCopies.contains(u"saved") ? u"saved"_s : u"lost"_s;
 }
 
-// The oldest run comes first. The last one has not ended, and is left out.
-QStringList realFatesOf(const QString &scene, const QString &volume)
+// For each run, the copies that have its last write. The oldest run comes first. The last one has
+// not ended, and is left out.
+QList<QStringList> realCopiesOf(const QString &scene, const QString &volume,
+                                const QString &firstRun = {})
 {
     QFile table(Testing::source(u"tests/faults/realzfs/%1.tsv"_s.arg(scene)));
     QStringList runs;
@@ -38,10 +42,40 @@ QStringList realFatesOf(const QString &scene, const QString &volume)
             completeCopies[row.at(1)] << row.at(3);
     }
     runs.removeDuplicates();
+    runs = runs.mid(std::max<qsizetype>(0, runs.indexOf(firstRun)));
+    QList<QStringList> copies;
+    for (const QString &run : runs.mid(0, runs.size() - 1)) {
+        completeCopies[run].sort();
+        copies << completeCopies.value(run);
+    }
+    return copies;
+}
+
+QStringList realFatesOf(const QString &scene, const QString &volume)
+{
     QStringList fates;
-    for (const QString &run : runs.mid(0, runs.size() - 1))
-        fates << fateOfRun(completeCopies.value(run));
+    for (const QStringList &copies : realCopiesOf(scene, volume))
+        fates << fateOfRun(copies);
     return fates;
+}
+
+QStringList officeCopiesWith(int run, int count, const Office::State &state)
+{
+    const auto hasAll = [&](const Office::Volume &copy) {
+        return copy.writes.contains(run) && copy.writes.at(run) >= count;
+    };
+    QStringList copies;
+    for (const int id : {1, 2}) {
+        const auto &pool = state.node(id).pool;
+        if (pool.volumes.contains(officeVolume) && hasAll(pool.volumes.at(officeVolume)))
+            copies << (id == state.hostOf(101) ? u"live"_s : u"replica"_s);
+        for (const auto &[name, copy] : pool.saved.value_or(decltype(pool.volumes)())) {
+            if (name.ends_with(officeVolume) && hasAll(copy))
+                copies << u"saved"_s;
+        }
+    }
+    copies.sort();
+    return copies;
 }
 
 class RepeatedScene
@@ -64,7 +98,7 @@ public:
     {
         QStringList all;
         for (const auto &[run, count] : m_written)
-            all << fateOfRun(copiesWith(run, count));
+            all << fateOfRun(officeCopiesWith(run, count, m_office.cluster.state()));
         return all.mid(0, all.size() - 1);
     }
 
@@ -86,25 +120,6 @@ private:
         m_office.run(plan,
                      {.step = int(resumes - plan.steps.begin()), .kind = FaultKind::KilledConsole});
         return resumes == plan.steps.end() ? u"the plan resumes no job"_s : QString();
-    }
-
-    QStringList copiesWith(int run, int count) const
-    {
-        const auto hasAll = [&](const Office::Volume &copy) {
-            return copy.writes.contains(run) && copy.writes.at(run) >= count;
-        };
-        const Office::State &state = m_office.cluster.state();
-        QStringList copies;
-        if (hasAll(state.node(state.hostOf(101)).pool.volumes.at(officeVolume)))
-            copies << u"live"_s;
-        for (const Office::NodeState &node : state.nodes) {
-            for (const auto &[name, copy] :
-                 node.pool.saved.value_or(decltype(node.pool.volumes)())) {
-                if (name.ends_with(officeVolume) && hasAll(copy))
-                    copies << u"saved"_s;
-            }
-        }
-        return copies;
     }
 
     OfficeOperator m_office{{101, 103}};
@@ -154,6 +169,28 @@ private slots:
         QVERIFY(!simulated.isEmpty());
         // A real volume also has the runs of earlier scenes.
         QCOMPARE(simulated, real.mid(real.size() - simulated.size()));
+    }
+
+    void aReplacedNodeGetsWhatItGotOnRealZfs()
+    {
+        OfficePairs site;
+        PairRun run(site);
+        QCOMPARE(site.play(u"wait 100"_s), QString());
+        Office::Writes written = site.state().acknowledged.at(officeVolume);
+        QCOMPARE(site.play(u"power-off node1; wait 300; guest-stop 101; wait 100"_s), QString());
+        for (const auto &[number, count] : site.state().acknowledged.at(officeVolume))
+            written[number] = std::max(written[number], count);
+        QCOMPARE(run.cause(u"wipe1"_s), QString());
+        run.endByOperator();
+        QCOMPARE(run.judge().complaints(), QStringList());
+
+        QList<QStringList> simulated;
+        for (const auto &[number, count] : written)
+            simulated << officeCopiesWith(number, count, site.state());
+        simulated.removeLast();
+        // The last run on the old node, and the first one on the survivor.
+        QCOMPARE(simulated,
+                 realCopiesOf(u"replaced-node"_s, u"vm-100-disk-0"_s, u"node1-132613"_s).mid(0, 2));
     }
 };
 
