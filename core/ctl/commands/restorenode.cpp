@@ -96,6 +96,9 @@ int restoreNode(const CommandLine &line, const ClusterProfile &profile, const Ve
         return code;
     if (!readRestoreProgress(profile, verb).isComplete)
         code = runVerbPlan();
+    // The cluster copies the data by itself, and can finish before the plan is made.
+    if (code == NotAllowed && readRestoreProgress(profile, verb).isComplete)
+        code = Done;
     if (code == Done && stage == u"replace-node" && !profile.watcher.isEmpty())
         code = applyRestoreStage(line, u"alerts"_s);
     return code;
