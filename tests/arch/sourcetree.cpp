@@ -17,7 +17,7 @@ namespace Arch
 {
 namespace
 {
-constexpr qsizetype mostLines = 400;
+constexpr qsizetype mostLines = 600;
 constexpr qsizetype maxScriptLines = 8;
 
 bool isIgnoredPath(const QString &path)

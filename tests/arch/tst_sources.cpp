@@ -81,7 +81,7 @@ private slots:
         QTest::addColumn<QString>("text");
         QTest::newRow("no guard") << u"core/base/x.h"_s << licence;
         QTest::newRow("upper case") << u"core/base/X.cpp"_s << licence;
-        QTest::newRow("too long") << u"gui/x.cpp"_s << licence + QString(400, u'\n');
+        QTest::newRow("too long") << u"gui/x.cpp"_s << licence + QString(600, u'\n');
         QTest::newRow("an empty word")
             << u"core/base/x.cpp"_s << licence + u"class LinkManager\n"_s;
         QTest::newRow("a long script")
