@@ -72,7 +72,7 @@ bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerpr
     if (isCertificatePrompt(question)) {
         const Message text = Message::tr(
             "%1: unknown BMC certificate %2; compare it with the BMC's own, then "
-            "run: binomectl bmc CLUSTER %1 trust %3",
+            "run: binomectl bmc CLUSTER trust %1 %3",
             {question.machine.text(), hexFingerprint(question.sha256), question.sha256});
         printErrorLine(withClusterName(rendered(text), cluster));
         return false;

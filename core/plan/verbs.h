@@ -130,7 +130,7 @@ enum class VerbPlace : quint8 {
     DrbdSide,
 };
 
-// The part of the cluster state that shows an action's result; see aftermath().
+// The part of the cluster state that shows an action's result.
 enum class Afterwards : quint8 {
     Member,
     MemberAndPower,
@@ -191,7 +191,7 @@ struct VerbTraits {
     bool beginsGroup = false; // preceded by a separator in menus
 };
 
-// The only declaration of a verb, for menus, binomectl, the safeguards, the audit log and alerts.
+// What menus, binomectl, the safeguards, the audit log and alerts need to know about a verb.
 struct VerbEntry {
     // A constructor, so that an omitted field does not compile.
     constexpr VerbEntry(VerbKind verb, const char *storedWord, const char *commandUsage,
@@ -202,11 +202,9 @@ struct VerbEntry {
     {
     }
 
-    QString command() const; // `usage` without its operands and options: "power off"
-
     VerbKind kind;
     const char *word; // stored in audit logs; never changes
-    const char *usage; // the arguments of binomectl, without the cluster: "power NODE off"
+    const char *usage; // as the help and all advice spell it: "power CLUSTER off NODE"
     VerbPlace place;
     Afterwards afterwards;
     VerbStarts starts;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/reboot.h"
 
+#include "core/action/safety/verbcommand.h"
 #include "core/model/facts/firstof.h"
 #include "core/setup/setupsteps.h"
 #include "core/setup/stages.h"
@@ -65,9 +66,13 @@ SafeState nodeBootedSafeState(const SetupSpec &spec, const NodeName &node)
         return {Message::tr("%1 has booted and rejoined; if it is off, power it on by hand",
                             {node.text()}),
                 binomectlLine(u"setup"_s, {u"check"_s})};
-    SafeState state
-        = nodeRejoinedSafeState(node, binomectlLine(u"power"_s, {node.text(), u"on"_s}));
-    state.verb = Verb{.kind = VerbKind::PowerOn, .node = node};
+    return nodeRejoinedSafeState({.kind = VerbKind::PowerOn, .node = node});
+}
+
+SafeState nodeRejoinedSafeState(const Verb &verb)
+{
+    SafeState state = nodeRejoinedSafeState(verb.node, commandFor(verb, {}));
+    state.verb = verb;
     return state;
 }
 

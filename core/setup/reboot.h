@@ -12,6 +12,7 @@ SafeState nodeBootedSafeState(const SetupSpec &spec, const NodeName &node);
 // Returns the safe state for a step that may leave the node running outside the cluster. `command`
 // makes it rejoin.
 SafeState nodeRejoinedSafeState(const NodeName &node, const QString &command);
+SafeState nodeRejoinedSafeState(const Verb &verb); // on its node
 // Returns the command line "binomectl VERB CLUSTER ARGUMENTS" for a safe state.
 QString binomectlLine(const QString &verb, const QStringList &args);
 

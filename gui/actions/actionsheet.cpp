@@ -323,7 +323,9 @@ void ActionSheet::refreshOutcome()
     const Core::Outcome outcome = *m_record->outcome();
     QStringList lines{ActionText::explanation(outcome, m_plan, m_record->notes())};
     const ActionOffer *next = m_aftermath.next ? &*m_aftermath.next : nullptr;
-    const AdvicePlace place{m_cluster, m_facts, outcome.kind != Core::OutcomeKind::Done, next};
+    AdvicePlace place{m_cluster, m_facts, outcome.kind != Core::OutcomeKind::Done, next};
+    if (m_facts)
+        place.safeState = pendingSafeStateOf(*m_record, *m_facts->snapshot());
     for (const Core::Finding &note : m_record->notes()) {
         if (note.id.startsWith(u"action.safeState") || note.id.startsWith(u"restore."))
             lines << windowAdvice(note.text, place);

@@ -34,16 +34,21 @@ std::optional<ActionOffer> unblockingOffer(const Core::ActionPlan &plan,
                               snapshot);
 }
 
-std::optional<ActionOffer> safeStateOffer(const ActionRecord &record,
-                                          const Core::ClusterSnapshot &snapshot)
+Core::SafeState pendingSafeStateOf(const ActionRecord &record,
+                                   const Core::ClusterSnapshot &snapshot)
 {
     const QList<Core::Finding> &notes = record.notes();
     const int failed = record.outcome() ? record.outcome()->step : -1;
-    if (failed < 0
+    if (failed < 0 || size_t(failed) >= record.plan().steps.size()
         || !Core::firstWith(notes, &Core::Finding::id, QStringLiteral("action.safeStatePending")))
-        return std::nullopt;
-    const Core::SafeState state
-        = Core::adaptSafeState(record.plan().steps[size_t(failed)].info.safeState, snapshot);
+        return {};
+    return Core::adaptSafeState(record.plan().steps[size_t(failed)].info.safeState, snapshot);
+}
+
+std::optional<ActionOffer> safeStateOffer(const ActionRecord &record,
+                                          const Core::ClusterSnapshot &snapshot)
+{
+    const Core::SafeState state = pendingSafeStateOf(record, snapshot);
     return state.verb ? offerUnlessBlocked(*state.verb, snapshot) : std::nullopt;
 }
 } // namespace Gui

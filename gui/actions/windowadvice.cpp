@@ -48,48 +48,27 @@ QString pageAdvice(const QStringList &words)
     if (command == u"conf" && words.value(1) == u"rollback")
         return AdviceText::tr("restore version %1 from the history on the Configuration page")
             .arg(words.value(2));
-    if (command == u"split-brain" && words.contains(u"--finish"))
+    if (command == u"split-brain" && words.value(1) == u"finish")
         return AdviceText::tr("click “Finish the repair of %1…” on the Replication page")
-            .arg(words.value(1));
-    if (command == u"split-brain" && words.contains(u"--restore"))
+            .arg(words.value(2));
+    if (command == u"split-brain" && words.value(1) == u"restore")
         return AdviceText::tr("restore the saved copy on the Replication page");
     return {};
 }
 
-// The reverse of Core::commandFor(). The subject is a node, a guest or a resource.
-struct AdvisedVerb {
-    Core::VerbKind kind;
-    QString subject;
-};
-
-std::optional<AdvisedVerb> advisedVerbOf(const QStringList &words)
+QString menuAdvice(const Core::Verb &verb, const Core::ClusterSnapshot &snapshot)
 {
-    using enum Core::VerbKind;
-    const QString command = words.value(0);
-    if (command == u"fence")
-        return AdvisedVerb{words.contains(u"--acknowledge") ? AckFence : Fence, words.value(1)};
-    if (command == u"migrate" && words.value(1) == u"--empty")
-        return AdvisedVerb{EmptyNode, words.value(2)};
-    if (command == u"migrate" || command == u"replicate")
-        return AdvisedVerb{command == u"migrate" ? Migrate : Replicate, words.value(1)};
-    const bool namesSubjectFirst = command == u"power";
-    const QString action = command + u' ' + words.value(namesSubjectFirst ? 2 : 1);
-    for (const Core::VerbEntry &entry : Core::allVerbs()) {
-        if (entry.place != Core::VerbPlace::Nowhere && action == entry.command())
-            return AdvisedVerb{entry.kind, words.value(namesSubjectFirst ? 1 : 2)};
-    }
-    return std::nullopt;
-}
-
-QString menuAdvice(const QStringList &words, const Core::ClusterSnapshot &snapshot)
-{
-    const std::optional<AdvisedVerb> verb = advisedVerbOf(words);
-    const QString entry = verb ? VerbNames::menuLabel(verb->kind, snapshot) : QString();
-    if (!verb || entry.isEmpty())
+    const QString entry = VerbNames::menuLabel(verb.kind, snapshot);
+    if (entry.isEmpty())
         return {};
-    if (verb->subject == u"VMID")
+    QString subject = verb.node.text();
+    if (const std::optional<Core::GuestView> guest = Core::guestWithId(verb.vmid, snapshot))
+        subject = Core::shortGuestName(guest->id, guest->name);
+    else if (Core::entryOf(verb.kind).place == Core::VerbPlace::DrbdSide)
+        subject = verb.resource.text();
+    if (subject.isEmpty())
         return AdviceText::tr("choose “%1” in the menu of each guest concerned").arg(entry);
-    return AdviceText::tr("choose “%1” in the menu of %2").arg(entry, verb->subject);
+    return AdviceText::tr("choose “%1” in the menu of %2").arg(entry, subject);
 }
 
 // Empty if the window has no button for the command.
@@ -103,10 +82,11 @@ QString buttonAdvice(const QString &command, const Core::Message &state, const A
         return setupAdvice(words, state, place);
     if (const QString page = pageAdvice(words); !page.isEmpty() || !place.facts)
         return page;
-    const Core::SnapshotPtr snapshot = place.facts->snapshot();
-    if (place.offer && Core::commandFor(place.offer->verb, *snapshot) == command)
+    if (!place.safeState.verb || place.safeState.command != command)
+        return {};
+    if (place.offer && place.offer->verb == *place.safeState.verb)
         return AdviceText::tr("click “%1…”").arg(Core::rendered(place.offer->plan.title));
-    return menuAdvice(words, *snapshot);
+    return menuAdvice(*place.safeState.verb, *place.facts->snapshot());
 }
 
 Core::Message withButtonAdvice(Core::Message message, const AdvicePlace &place)

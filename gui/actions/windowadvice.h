@@ -13,6 +13,7 @@ struct AdvicePlace {
     const ClusterSource *facts = nullptr; // null if the cluster is not open
     bool hasPlanAgain = false; // whether a button for replanning is shown
     const ActionOffer *offer = nullptr; // the action of a button beside the advice
+    Core::SafeState safeState = {}; // of the step that failed
 };
 
 // Renders a core message, replacing each binomectl command in its recovery advice with the name of

@@ -41,7 +41,7 @@ void TstLabRepairCommand::aSecondConsoleRestoresTheCopy()
     const QString kept = lab.markOf103(node1);
     const QString newest = lab.markOf103(node2);
     const CtlRun repaired = act(lab, repairCommandArguments(lab) << u"--leave-copies"_s);
-    QVERIFY2(repaired.exit == 0 && repaired.out.contains("--restore 103"),
+    QVERIFY2(repaired.exit == 0 && repaired.out.contains(" restore 103"),
              repaired.outputTail().constData());
     QCOMPARE(lab.markOf103(node2), kept);
     QVERIFY(!lab.runs(103, node2));
@@ -85,7 +85,7 @@ void TstLabRepairCommand::aSecondConsoleFinishesAKilledRepair()
     QVERIFY(lab.event(u"set resync-rate 102400"_s));
 
     const CtlRun shown = secondConsole(lab, {});
-    QVERIFY2(shown.out.contains("--finish") && shown.out.contains("103"),
+    QVERIFY2(shown.out.contains(" finish r2") && shown.out.contains("103"),
              shown.outputTail().constData());
     CtlRun finished; // refused until the lease of the killed console has expired
     QVERIFY(OpenLab::waitForLabState([&] {

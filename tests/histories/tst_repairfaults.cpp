@@ -142,10 +142,10 @@ private:
             return false;
         if (!m_commandsUntilFault)
             return true;
-        if (m_safeState.command.contains(u"--finish"))
+        if (m_safeState.command.contains(u" finish "))
             return Core::unfinishedRepairs(*history().snapshot()).isEmpty()
                 || finish(history(), u"r1"_s).kind == Core::OutcomeKind::Done;
-        if (m_safeState.command.contains(u"--restore"))
+        if (m_safeState.command.contains(u" restore "))
             return perform().kind == Core::OutcomeKind::Done;
         return m_job == Job::Restore || Lab::runsOn(*history().world().guest(101), 2);
     }

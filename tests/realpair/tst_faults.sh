@@ -107,9 +107,9 @@ have_joined()
 follow_advice()
 {
     local advice
-    read -r -a advice <<<"$(sed -nE 's/.*run: binomectl node [^ ]+ //p' "$world/last-output" | tail -n 1)"
+    read -r -a advice <<<"$(sed -nE 's/.*run: binomectl (node|cluster|update) [^ ]+ /\1 /p' "$world/last-output" | tail -n 1)"
     if [ "$fault" = console ]; then
-        advice=("${action/stop-both/cold-start}" n1)
+        advice=(node "${action/stop-both/cold-start}" n1)
     elif output_matches 'Safe state reached'; then
         all_run
     else
@@ -120,7 +120,7 @@ follow_advice()
     release_lease
     [ "${#advice[@]}" = 0 ] || wait_for "$patience" succeeds_or_is_needless "${advice[@]}"
 }
-succeeds_or_is_needless() { have_joined && { act node "$@" || output_matches 'up to date|neither in standby'; }; }
+succeeds_or_is_needless() { have_joined && { act "$@" || output_matches 'up to date|neither in standby'; }; }
 
 check_node_action()
 {

@@ -26,7 +26,7 @@ done
 
 behaviour "a guest migrates live, and the suggested command can be pasted"
 expect passes act migrate "$profile" 103 --verbose
-expect printed "binomectl ha '?$profile'? start 103"
+expect printed "binomectl guest '?$profile'? start 103"
 expect passes lab facts
 expect printed '^103 running node1'
 

@@ -12,16 +12,22 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Returns the subcommand, followed by the arguments after the cluster name.
+// Empty if the verb does not hold an operand of its command.
 QStringList commandArguments(const Verb &verb, const QString &guest)
 {
     const qint64 kib = qint64(verb.rate.bytesPerSecond / 1024);
-    const QHash<QString, QString> operands{{u"NODE"_s, verb.node.text()},
-                                           {u"TARGET"_s, verb.target.text()},
-                                           {u"GUEST"_s, guest},
-                                           {u"RESOURCE"_s, verb.resource.text()},
-                                           {u"RATE"_s, kib > 0 ? QString::number(kib) : QString()}};
-    QStringList words = QString::fromLatin1(entryOf(verb.kind).usage).split(u' ');
+    const QString node = (verb.vmid != 0 ? verb.target : verb.node).text();
+    const QHash<QString, QString> operands{
+        {u"CLUSTER"_s, u"CLUSTER"_s},
+        {u"NODE"_s, node},
+        {u"VMID"_s, guest},
+        {u"RESOURCE"_s, verb.resource.text()},
+        {u"POOL"_s, verb.resource.text()},
+        {u"SERIAL"_s, verb.resource.isEmpty() ? QString() : verb.disk},
+        {u"KIB"_s, kib > 0 ? QString::number(kib) : QString()}};
+    static const QRegularExpression punctuation(uR"([][.])"_s); // "[NODE]", "VMID..."
+    QStringList words
+        = QString::fromLatin1(entryOf(verb.kind).usage).remove(punctuation).split(u' ');
     for (QString &part : words) {
         if (part.front().isUpper() && !operands.contains(part))
             return {};
@@ -43,10 +49,7 @@ QString commandFor(const Verb &verb, const ClusterSnapshot &snapshot)
         args << QString::number(guest);
     }
     args.removeAll(QString());
-    if (args.isEmpty())
-        return {};
-    args.insert(1, u"CLUSTER"_s);
-    return QString::fromUtf8(shellLine({u"binomectl"_s, args}));
+    return args.isEmpty() ? QString() : QString::fromUtf8(shellLine({u"binomectl"_s, args}));
 }
 
 QString withClusterName(QString text, const QString &cluster)

@@ -251,7 +251,7 @@ Step missingReplicaStep(const Restore &restore)
 
 SafeState repeatRestoreState(const Restore &restore, const CopyRequest &request)
 {
-    QStringList arguments{u"--restore"_s, request.owner.text(), u"--from"_s, restore.node().text()};
+    QStringList arguments{u"restore"_s, request.owner.text(), u"--from"_s, restore.node().text()};
     if (!request.folder.isEmpty())
         arguments << u"--folder"_s << request.folder;
     if (request.force)

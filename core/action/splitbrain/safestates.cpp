@@ -29,7 +29,7 @@ SafeState nothingOverwrittenState()
 SafeState repairFinishedState(const RepairRecord &record)
 {
     const QString resource = record.resource.text();
-    const QString command = splitBrainCommandLine({resource, u"--finish"_s});
+    const QString command = splitBrainCommandLine({u"finish"_s, resource});
     if (record.stopped.isEmpty())
         return {Message::tr("the repair of %1 is finished", {resource}), command};
     const QString guests = listOf(

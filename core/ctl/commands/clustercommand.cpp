@@ -191,9 +191,9 @@ QList<Form> clusterForms()
                                     "Remove a saved cluster and its passwords from this computer. "
                                     "Its audit log and history are kept."),
                   QList<Option>{yesOption, confirmOption}, removeSavedCluster}
-          << verbForm(VerbKind::StopBoth, "CLUSTER stop NODE",
+          << verbForm(VerbKind::StopBoth,
                       QT_TRANSLATE_NOOP("Core", "Stop the guests and both nodes, NODE first."))
-          << verbForm(VerbKind::ColdStart, "CLUSTER start NODE",
+          << verbForm(VerbKind::ColdStart,
                       QT_TRANSLATE_NOOP("Core",
                                         "Power on both nodes. NODE, which stopped last, is first."))
           << powerFailureForm();

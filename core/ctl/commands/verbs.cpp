@@ -3,9 +3,12 @@
 #include "core/ctl/commands/verbs.h"
 
 #include "core/ctl/actioncall.h"
+#include "core/ctl/commands/releasedspellings.h"
 #include "core/ctl/console.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/stack/stacks.h"
+
+#include <cstring>
 
 namespace Ctl
 {
@@ -13,26 +16,6 @@ using namespace Core;
 
 namespace
 {
-// The verb's usage as an alias of `usage`. An operand that `usage` does not require is optional.
-QByteArray declaredSpelling(VerbKind kind, const QByteArray &usage)
-{
-    const QMap<QByteArray, QByteArray> placeholders{
-        {"GUEST", "VMID"}, {"TARGET", "NODE"}, {"RATE", "KIB"}};
-    const QByteArrayList formWords = usage.split(' ');
-    QByteArrayList words;
-    for (const QByteArray &declared : QByteArray(entryOf(kind).usage).split(' ')) {
-        const QByteArray word = placeholders.value(declared, declared);
-        if (formWords.contains(word + "...")) {
-            words << word + "...";
-            break;
-        }
-        const bool isOptional = word == "NODE" || word == "KIB";
-        words << (isOptional && !formWords.contains(word) ? QByteArray('[' + word + ']') : word);
-    }
-    words.insert(1, "CLUSTER");
-    return words.join(' ');
-}
-
 // An action on the whole cluster is still run from one node.
 Verb withDefaultNode(Verb verb, const ClusterSnapshot &snapshot)
 {
@@ -75,14 +58,13 @@ int parseGuestOperand(const QString &word)
     return !word.isEmpty() && word[0].isLetter() ? idFromGuestName(word) : 0;
 }
 
-Form verbForm(VerbKind kind, const char *usage, const char *help, QByteArrayList aliases)
+Form verbForm(VerbKind kind, const char *help, const QByteArrayList &aliases)
 {
-    aliases.prepend(declaredSpelling(kind, usage));
-    return {.usage = usage,
+    return {.usage = std::strchr(entryOf(kind).usage, ' ') + 1, // without the subcommand
             .help = help,
             .only = withActionOptions(),
             .run = runVerb,
-            .aliases = aliases,
+            .aliases = releasedSpellingsOf(kind) + aliases,
             .verb = kind};
 }
 

@@ -12,10 +12,8 @@ namespace Ctl
 // A guest's ID, or the number derived from a Pacemaker resource name; 0 for anything else.
 int parseGuestOperand(const QString &word);
 
-// The operands are among VMID, RESOURCE or POOL, NODE, KIB and SERIAL. The verb's own `usage`,
-// which plans and problems suggest, is added to the aliases.
-Form verbForm(Core::VerbKind kind, const char *usage, const char *help,
-              QByteArrayList aliases = {});
+// The operands of the verb's `usage` are among VMID, RESOURCE or POOL, NODE, KIB and SERIAL.
+Form verbForm(Core::VerbKind kind, const char *help, const QByteArrayList &aliases = {});
 
 // The request of a line whose form has a verb. The error is a usage error.
 tl::expected<Core::Verb, Core::Message> verbOf(const CommandLine &line);

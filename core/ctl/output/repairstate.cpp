@@ -39,7 +39,7 @@ QString versionText(const QString &cluster, const SavedVersion &version,
     }
     text += indented(
         Message::tr("Current version: %1", {MessageList{currentDataAgeText(version, snapshot)}}));
-    QStringList restore{u"--restore"_s, version.owner.text()};
+    QStringList restore{u"restore"_s, version.owner.text()};
     if (!version.obstacle.isEmpty()) {
         text += indented(version.obstacle);
     } else if (version.isRecommended()) {
@@ -49,16 +49,16 @@ QString versionText(const QString &cluster, const SavedVersion &version,
         text += indented(Message::tr("Not recommended. %1", {MessageList{version.objection}}))
             + commandLine(cluster, restore);
     }
-    return text + commandLine(cluster, {u"--drop"_s, version.owner.text()});
+    return text + commandLine(cluster, {u"drop"_s, version.owner.text()});
 }
 
 QString noticeText(const QString &cluster, const RepairNotice &notice)
 {
     QString text = rendered(notice.verdict.headline) + u'\n' + indented(notice.verdict.reason);
     if (notice.kind == NoticeKind::Unfinished)
-        text += commandLine(cluster, {notice.resource.text(), u"--finish"_s});
+        text += commandLine(cluster, {u"finish"_s, notice.resource.text()});
     else if (notice.needsAcknowledgement())
-        text += commandLine(cluster, {notice.resource.text(), u"--acknowledge"_s});
+        text += commandLine(cluster, {u"acknowledge"_s, notice.resource.text()});
     return text;
 }
 

@@ -173,8 +173,7 @@ std::vector<Step> outletTestSteps(const SetupState &state, const NodeName &victi
             {.title = Message::tr("Stop DRBD on %1", {name}),
              .copies = CopyEffects::none(),
              .timeout = 2min,
-             .safeState = nodeRejoinedSafeState(
-                 victim, binomectlLine(u"node"_s, {u"reboot"_s, victim.text()}))},
+             .safeState = nodeRejoinedSafeState({.kind = VerbKind::RebootNode, .node = victim})},
             {{victim, visibleScript(leaveDrbdScript)}},
             {{victim, visibleScript("! grep ' ro:' /proc/drbd"),
               Message::tr("DRBD is still running on %1.", {name})}}));

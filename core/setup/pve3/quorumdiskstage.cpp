@@ -230,8 +230,9 @@ std::vector<Step> restartSteps(const SetupState &state, const NodeName &node)
              .copies = CopyEffects::none(),
              .timeout = 5min,
              .pointOfNoReturn = true,
-             .safeState = {Message::tr("%1 is running and has rejoined the cluster", {node.text()}),
-                           u"binomectl node CLUSTER join "_s + node.text()},
+             .safeState
+             = {Message::tr("%1 is running and has rejoined the cluster", {node.text()}),
+                u"binomectl node CLUSTER join "_s + node.text(), Verb{VerbKind::JoinCluster, node}},
              .starts = {.haGuests = state.of(node).has("rgmanager"), .on = node}},
             restart, {bothNodesJoinedTest(node), fenceDomainJoinedTest(node)}),
         recordStep(Message::tr("Record the restart"), {node}, u"quorum-disk"_s, u"yes"_s)};

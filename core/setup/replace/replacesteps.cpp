@@ -195,8 +195,8 @@ Step finishRestorationStep(const NodeName &node)
           .copies = CopyEffects::startsWaiting(node),
           .preview = previewOf(releaseHoldCommand(NodeHold::Returning)),
           .timeout = 30min,
-          .safeState
-          = {Message::tr("%1 is in the cluster and can run guests", {node.text()}), command}},
+          .safeState = {Message::tr("%1 is in the cluster and can run guests", {node.text()}),
+                        command, Verb{VerbKind::RestoreNode, node}}},
          finish,
          [](Shell &) { return Expected<void>(); }});
 }

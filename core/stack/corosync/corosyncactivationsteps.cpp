@@ -149,7 +149,7 @@ SafeState rolledBackSafeState(const CorosyncDraft &draft)
 {
     if (const std::optional<quint32> version = corosyncVersion(draft.running))
         return {Message::tr("all nodes run the previous configuration"),
-                QStringLiteral("binomectl conf rollback CLUSTER %1").arg(*version)};
+                QStringLiteral("binomectl conf CLUSTER rollback %1").arg(*version)};
     return {Message::tr("all nodes run the previous configuration. Run the command on each node"),
             QStringLiteral("cp %1.before %2 && corosync-cfgtool -R")
                 .arg(draft.files.local, draft.files.committed)};

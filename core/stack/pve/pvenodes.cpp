@@ -272,7 +272,7 @@ Step awaitGuestsRunningStep(const Verb &verb, const HaGoal &goal, const ClusterS
         guests << guestOfHaService(service.service);
     step.info.safeState
         = {Message::tr("The guests of %1 are running, on either node", {node.text()}),
-           QStringLiteral("binomectl ha CLUSTER recover VMID")};
+           QStringLiteral("binomectl ha CLUSTER recover VMID"), Verb{VerbKind::RecoverService}};
     step.recover = [=](Shell &shell) { return restartGuestsOn(shell, node, guests); };
     return step;
 }

@@ -185,7 +185,7 @@ std::vector<Step> peersOffSteps(const RescueTarget &target)
     fillSafeStates(
         steps,
         {.text = Message::tr("%1 has quorum on its own, and the other node stays off", {node}),
-         .command = QStringLiteral("binomectl node CLUSTER quorum-alone ") + node,
+         .command = QStringLiteral("binomectl node CLUSTER force-quorum ") + node,
          .verb = Verb{.kind = VerbKind::LowerVotes, .node = target.request.node}});
     return steps;
 }

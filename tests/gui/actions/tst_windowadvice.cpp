@@ -66,14 +66,9 @@ private slots:
         row("binomectl setup CLUSTER apply cluster", "the Cluster stage");
         row("binomectl setup CLUSTER undo network", "Undo");
         row("binomectl setup CLUSTER check", "Check again");
-        row("binomectl power CLUSTER node1 on", "“Power on” in the menu of node1");
-        row("binomectl node CLUSTER join node2", "“Join the cluster” in the menu of node2");
-        row("binomectl drbd CLUSTER connect r1 node1", "“Connect” in the menu of r1");
-        row("binomectl ha CLUSTER recover VMID", "each guest concerned");
-        row("binomectl migrate CLUSTER --empty node1", "“Migrate all guests” in the menu of node1");
-        row("binomectl conf rollback CLUSTER 12", "version 12");
-        row("binomectl split-brain CLUSTER r1 --finish", "Finish the repair of r1");
-        row("binomectl split-brain CLUSTER --restore 103 --from node2", "restore the saved copy");
+        row("binomectl conf CLUSTER rollback 12", "version 12");
+        row("binomectl split-brain CLUSTER finish r1", "Finish the repair of r1");
+        row("binomectl split-brain CLUSTER restore 103 --from node2", "restore the saved copy");
         row("binomectl problems CLUSTER", "Problems page");
         row("service pve-cluster start", "run: service pve-cluster start");
     }
@@ -89,13 +84,45 @@ private slots:
         QVERIFY2(text.contains(advice) && !text.contains(u"binomectl"), qPrintable(text));
     }
 
+    void aVerbIsReplacedByItsMenuEntry_data()
+    {
+        const NodeName node(u"node1"_s);
+        QTest::addColumn<Verb>("verb");
+        QTest::addColumn<QString>("advice");
+        QTest::newRow("power") << Verb{VerbKind::PowerOn, node}
+                               << u"“Power on” in the menu of node1"_s;
+        QTest::newRow("node") << Verb{VerbKind::EmptyNode, node}
+                              << u"“Migrate all guests” in the menu of node1"_s;
+        QTest::newRow("resource") << Verb{.kind = VerbKind::Connect,
+                                          .node = node,
+                                          .resource = ResourceName(u"r1"_s)}
+                                  << u"“Connect” in the menu of r1"_s;
+        QTest::newRow("guest") << Verb{.kind = VerbKind::EnableService, .vmid = 100}
+                               << u"in the menu of 100"_s;
+        QTest::newRow("several guests")
+            << Verb{VerbKind::RecoverService} << u"each guest concerned"_s;
+    }
+
+    void aVerbIsReplacedByItsMenuEntry()
+    {
+        QFETCH(const Verb, verb);
+        QFETCH(const QString, advice);
+        const SampleCluster::Source source{SampleCluster::healthy()};
+        const SafeState state
+            = safeStateWithRemedy(message("all is back"), verb, *source.snapshot());
+        const QString text
+            = windowAdvice(describeSafeState(state), {.facts = &source, .safeState = state});
+        QVERIFY2(text.contains(advice) && !text.contains(u"binomectl"), qPrintable(text));
+    }
+
     void anOfferedActionIsNamedByItsButton()
     {
         const SampleCluster::Source source{SampleCluster::healthy()};
         const ActionOffer offer{{VerbKind::PowerOn, NodeName(u"node1"_s)}, FakeAction::safe(), {}};
         const SafeState state
             = safeStateWithRemedy(message("all is back"), offer.verb, *source.snapshot());
-        QCOMPARE(windowAdvice(describeSafeState(state), {.facts = &source, .offer = &offer}),
+        QCOMPARE(windowAdvice(describeSafeState(state),
+                              {.facts = &source, .offer = &offer, .safeState = state}),
                  u"To reach the safe state (all is back), click “Pause the resync of r1…”."_s);
     }
 };

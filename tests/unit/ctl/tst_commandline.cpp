@@ -15,8 +15,10 @@
 #include "tests/testmain.h"
 #include "tests/unit/ctl/programrun.h"
 
+#include <QDirIterator>
 #include <QFile>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QScopeGuard>
 #include <QTest>
 
@@ -184,25 +186,53 @@ private slots:
         QCOMPARE(requestOf(line), request);
     }
 
+    void adviceInTheSourcesIsSpelledAsInTheHelp()
+    {
+        static const QRegularExpression lineBreak(u"\"\\s+u?\""_s);
+        static const QRegularExpression advice(
+            u"binomectl ((?:[a-z-]+ )+CLUSTER(?: %\\d(?= [a-z]+ %)| [a-z][a-z-]+(?=[ ”\"]))?)"_s);
+        QStringList inHelp;
+        for (const Subcommand &command : subcommands()) {
+            for (const Form &form : command.forms)
+                inHelp << QString::fromLatin1(QByteArray(command.name) + ' ' + form.usage);
+        }
+        inHelp << u"problems CLUSTER shows"_s; // the start of a sentence
+        int found = 0;
+        QDirIterator files(Testing::source(u"core"_s), {u"*.cpp"_s}, QDir::Files,
+                           QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            QFile file(files.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const QString text = QString::fromUtf8(file.readAll()).remove(lineBreak);
+            for (const QRegularExpressionMatch &match : advice.globalMatch(text)) {
+                const QString start = match.captured(1);
+                const auto matches
+                    = [&start](const QString &form) { return form.startsWith(start); };
+                QVERIFY2(std::ranges::any_of(inHelp, matches),
+                         qPrintable(file.fileName() + u": "_s + start));
+                ++found;
+            }
+        }
+        QVERIFY(found > 20);
+    }
+
     void everyVerbHasOneFormAndItsSuggestedCommandRunsIt()
     {
         QList<Form> forms;
-        for (const Subcommand &command : subcommands())
+        QByteArrayList inHelp;
+        for (const Subcommand &command : subcommands()) {
             forms << command.forms;
+            for (const Form &form : command.forms)
+                inHelp << QByteArray(command.name) + ' ' + form.usage;
+        }
         for (const VerbEntry &entry : allVerbs()) {
-            if (entry.place == VerbPlace::Nowhere && entry.kind != VerbKind::DiscardWrites) {
-                QVERIFY2(
-                    isValid(
-                        QString::fromLatin1(entry.usage).startsWith(u"conf ")
-                            ? u"conf activate c f"_s
-                            : QString::fromLatin1(entry.usage).replace(u"brain "_s, u"brain c "_s)),
-                    entry.usage);
+            QVERIFY2(inHelp.contains(entry.usage), entry.usage);
+            if (entry.place == VerbPlace::Nowhere && entry.kind != VerbKind::DiscardWrites)
                 continue;
-            }
             QVERIFY2(std::ranges::count(forms, entry.kind, &Form::verb) == 1, entry.usage);
             const Verb verb{.kind = entry.kind,
                             .node = NodeName(u"n1"_s),
-                            .vmid = 101,
+                            .vmid = QByteArrayView(entry.usage).contains("VMID") ? 101 : 0,
                             .resource = ResourceName(u"r0"_s)};
             const CommandLine line = parsed(commandFor(verb, {}).section(u' ', 1));
             QVERIFY2(line.error().isEmpty() && line.form().value_or(Form()).verb == entry.kind,

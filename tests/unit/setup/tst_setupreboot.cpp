@@ -69,7 +69,7 @@ private slots:
             commands << step.info.safeState.command;
         const QString resume = u"binomectl setup CLUSTER apply fencing"_s;
         QCOMPARE(commands,
-                 QStringList({resume, u"binomectl power CLUSTER n2 on"_s, resume,
+                 QStringList({resume, u"binomectl power CLUSTER on n2"_s, resume,
                               u"binomectl setup CLUSTER check"_s}));
         const ActionPlan undo
             = planOf(u"fencing"_s, SetupSample::state("fenced"), StageDirection::Undo);

@@ -40,7 +40,7 @@ private slots:
                 u"pve1# pvesr schedule-now 102-0"_s, u"ha-manager add vm:103 --state started"_s,
                 u"ha-manager add vm:102 --state started"_s, u"binomectl risk"_s}));
         QCOMPARE(requestFromJson(requestToJson(verb)), verb);
-        QCOMPARE(commandFor(verb, now), u"binomectl ha CLUSTER protect 103 101 102"_s);
+        QCOMPARE(commandFor(verb, now), u"binomectl guest CLUSTER protect 103 101 102"_s);
     }
 
     void theDataThatAFailoverLosesIsAWarning()

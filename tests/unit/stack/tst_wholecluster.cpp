@@ -125,7 +125,7 @@ private slots:
             QVERIFY(!plan.steps.empty());
             for (const Step &step : plan.steps)
                 QCOMPARE(step.info.safeState.command,
-                         u"binomectl node CLUSTER cold-start "_s + nodes.last().text());
+                         u"binomectl cluster CLUSTER start "_s + nodes.last().text());
             for (const Step &step : withBatterySafeStates(plan).steps)
                 QVERIFY(step.info.safeState.command.isEmpty() && !step.recover);
         }
