@@ -57,6 +57,8 @@ constexpr LogRule logRules[] = {
      R"(task_memcg=/qemu\.slice/(?<guest>\d+)\.scope,task=kvm,)"},
     {"systemd-journald", "Journal stopped", Logged::LoggingStopped},
     {"rsyslogd", "exiting on signal 15", Logged::LoggingStopped},
+    // In a reboot, this can be the last line that reaches the disk.
+    {"pacemakerd", "Shutdown complete", Logged::LoggingStopped},
 
     {"corosync", "Corosync Cluster Engine", Logged::MembershipStarted, "starting up|started and"},
     {"corosync", "Unloading all Corosync", Logged::MembershipStopped},

@@ -28,6 +28,30 @@ private slots:
         QVERIFY(incidents.first().planned);
     }
 
+    void theSecondNodeToRebootHasNotFailed()
+    {
+        const QList<IncidentRecord> incidents = incidentsOfLines(orderlyReboot.arg(
+            u"b 02:00:05 pacemaker-attrd[8]: notice: Setting shutdown[b]: (unset) -> 1553223642|"
+            "b 02:00:06 pacemakerd[6]: notice: Shutdown complete|b 02:04:50 BOOT|"_s));
+        QVERIFY(!incidents.isEmpty());
+        for (const IncidentRecord &incident : incidents)
+            QVERIFY2(incident.planned, qPrintable(logText(incident.title)));
+    }
+
+    void aFailedStartExplainsTheOutageOfAShutdown()
+    {
+        const QString result
+            = u"%1 %2 pacemaker-controld[9]: notice: Result of %3 operation for web on %1: %4|"_s;
+        const QList<IncidentRecord> incidents = incidentsOfLines(
+            orderlyReboot.arg(result.arg(u"a", u"02:00:01", u"stop", u"ok")
+                              + result.arg(u"b", u"02:00:06", u"start", u"error (no such device)"))
+            + u'|' + result.arg(u"a", u"02:05:31", u"start", u"ok"));
+        QCOMPARE(incidents.size(), 1);
+        const QString cause = logText(incidents.first().cause);
+        QVERIFY2(cause.contains(u"web failed to start on b") && cause.contains(u"no such device"),
+                 qPrintable(cause));
+    }
+
     void aMissingLogOfThePeerLeavesNoMeasuredOutage()
     {
         const QString result

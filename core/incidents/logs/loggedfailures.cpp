@@ -88,30 +88,6 @@ bool isOutOfMemoryKill(const LogEvent &failure)
     return failure.text.contains(u"oom-kill:");
 }
 
-Message causeOfFailure(const LogEvent &failure, const LogContext &context)
-{
-    const QList<Argument> arguments{context.titleOfGuest(failure.subject), failure.machine.text(),
-                                    failure.detail};
-    if (isOutOfMemoryKill(failure))
-        return Message::tr("The out-of-memory killer of %2 stopped %1.", arguments.first(2));
-    if (failure.detail.isEmpty()) {
-        return failure.kind == LogEventKind::GuestStartFailed
-            ? Message::tr("%1 failed to start on %2.", arguments.first(2))
-            : Message::tr("%1 stopped unexpectedly while %2 kept running.", arguments.first(2));
-    }
-    if (isPromotionResult(failure))
-        return Message::tr("The promotion of %1 failed on %2: %3", arguments);
-    if (isDemotionResult(failure))
-        return Message::tr("The demotion of %1 failed on %2: %3", arguments);
-    if (failure.kind == LogEventKind::GuestStartFailed)
-        return Message::tr("%1 failed to start on %2: %3", arguments);
-    if (failure.kind == LogEventKind::GuestStopFailed)
-        return Message::tr("%1 failed to stop on %2: %3", arguments);
-    if (isMigrationResult(failure))
-        return Message::tr("The migration of %1 failed on %2: %3", arguments);
-    return Message::tr("The monitor of %1 failed on %2: %3", arguments);
-}
-
 // Finds the recovery from a failure without a guest outage. Returns null if the logs show none.
 const LogEvent *findRecoveryEvent(const LogEvent &failure, const LogEvents &log,
                                   const LogContext &context)
@@ -158,6 +134,30 @@ IncidentRecord incidentOfSeries(const FailureSeries &series, const LogEvents &lo
     return record;
 }
 } // namespace
+
+Message causeOfFailure(const LogEvent &failure, const LogContext &context)
+{
+    const QList<Argument> arguments{context.titleOfGuest(failure.subject), failure.machine.text(),
+                                    failure.detail};
+    if (isOutOfMemoryKill(failure))
+        return Message::tr("The out-of-memory killer of %2 stopped %1.", arguments.first(2));
+    if (failure.detail.isEmpty()) {
+        return failure.kind == LogEventKind::GuestStartFailed
+            ? Message::tr("%1 failed to start on %2.", arguments.first(2))
+            : Message::tr("%1 stopped unexpectedly while %2 kept running.", arguments.first(2));
+    }
+    if (isPromotionResult(failure))
+        return Message::tr("The promotion of %1 failed on %2: %3", arguments);
+    if (isDemotionResult(failure))
+        return Message::tr("The demotion of %1 failed on %2: %3", arguments);
+    if (failure.kind == LogEventKind::GuestStartFailed)
+        return Message::tr("%1 failed to start on %2: %3", arguments);
+    if (failure.kind == LogEventKind::GuestStopFailed)
+        return Message::tr("%1 failed to stop on %2: %3", arguments);
+    if (isMigrationResult(failure))
+        return Message::tr("The migration of %1 failed on %2: %3", arguments);
+    return Message::tr("The monitor of %1 failed on %2: %3", arguments);
+}
 
 QList<IncidentRecord> resourceFailuresIn(const LogEvents &events,
                                          const QList<LoggedOutage> &outages,

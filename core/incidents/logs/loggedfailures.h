@@ -6,6 +6,8 @@
 
 namespace Core
 {
+Message causeOfFailure(const LogEvent &failure, const LogContext &context); // one sentence
+
 // The guests and other resources that failed while their node kept running. Failures that follow
 // each other within ten minutes are one incident.
 QList<IncidentRecord> resourceFailuresIn(const LogEvents &events,

@@ -3,6 +3,7 @@
 #include "core/incidents/logs/nodeincident.h"
 
 #include "core/incidents/incidentguests.h"
+#include "core/incidents/logs/loggedfailures.h"
 #include "core/incidents/logs/logtimeline.h"
 #include "core/incidents/logs/separationcauses.h"
 #include "core/incidents/replicarestarts.h"
@@ -80,6 +81,7 @@ private:
     LogEvents fenceLoopEvents() const;
     const LogEvent *lastingQuorumLoss() const;
     LoggedCause consequenceOfQuorumLoss(const LogEvent &loss, bool isServerLost) const;
+    LoggedCause failedTakeover(const QList<IncidentOutage> &outages) const;
     void setCauseWithConsequence(IncidentRecord &record, const LoggedCause &consequence) const;
 
     const Separation &m_separation;
@@ -145,6 +147,21 @@ LoggedCause NodeIncident::consequenceOfQuorumLoss(const LogEvent &loss, bool isS
             LogEvents{loss} + m_separation.eventsOf(LogEventKind::WatchdogExpired).mid(0, 2), true};
 }
 
+// Why a guest of the lost node stayed down. The text is empty if no failed start states a reason.
+LoggedCause NodeIncident::failedTakeover(const QList<IncidentOutage> &outages) const
+{
+    const LogEvent *failure = firstOf(m_separation.events, [&](const LogEvent &event) {
+        const auto isProlonged = [&event](const IncidentOutage &outage) {
+            return outage.guest == event.subject && outage.from <= event.at
+                && (!outage.until.isValid() || event.at < outage.until);
+        };
+        return event.kind == LogEventKind::GuestStartFailed && !event.detail.isEmpty()
+            && event.machine != m_separation.node && std::ranges::any_of(outages, isProlonged);
+    });
+    return failure ? LoggedCause{causeOfFailure(*failure, m_context), {*failure}, true}
+                   : LoggedCause();
+}
+
 void NodeIncident::classify(IncidentRecord &record,
                             const QList<IncidentRecord> &quorumServerLosses) const
 {
@@ -174,7 +191,7 @@ void NodeIncident::classify(IncidentRecord &record,
         record.type = IncidentType::Maintenance;
         record.title = Message::tr("Planned shutdown of %1", {m_node});
         record.planned = true;
-        setCauseWithConsequence(record, {});
+        setCauseWithConsequence(record, failedTakeover(record.outages));
     } else {
         record.planned = manualFenceEvent(m_separation) != nullptr;
         const bool bothFailed
@@ -187,7 +204,9 @@ void NodeIncident::classify(IncidentRecord &record,
         else if (m_separation.statedFenceReason()
                  && !m_separation.eventsOf(LogEventKind::Fenced).isEmpty())
             record.title = Message::tr("%1 was fenced", {m_node});
-        setCauseWithConsequence(record, causeOfLateReturn(m_separation));
+        const LoggedCause late = causeOfLateReturn(m_separation);
+        setCauseWithConsequence(record,
+                                late.text.isEmpty() ? failedTakeover(record.outages) : late);
     }
     if (record.planned || (record.type == IncidentType::NodeFailure && record.outages.isEmpty()))
         record.severity = VerdictState::Warning;
