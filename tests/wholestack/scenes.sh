@@ -199,6 +199,7 @@ scene_restore()
     local node
     node=$(host_of vm1)
     act node shutdown "$node"
+    on "$(peer_of "$node")" drbdadm disconnect vm1 # leaves the survivor StandAlone
     act node restore "$node" --move-back vm1
     [ "$(host_of vm1)" = "$node" ]
 }

@@ -230,7 +230,14 @@ Step restoreMembershipStep(const RestoreStack &stack, const NodeName &node)
 
 Step reconnectIfHarmlessStep(const ResourceName &resource, const NodeName &node)
 {
-    const auto connect = [resource, node](Shell &shell) -> Expected<void> {
+    const auto isAlone = [resource, node](const ReplicationView &view) {
+        const DrbdResource side = view.sides.value(node);
+        return side.name == resource && connectionOf(side) == DrbdConnection::StandAlone;
+    };
+    const auto connect = [resource, node, isAlone](Shell &shell) -> Expected<void> {
+        // Pacemaker's agent reconnects the resource when its peer starts.
+        if (std::ranges::none_of(replicationOf(*shell.latestSnapshot()), isAlone))
+            return {};
         const Expected<FreshPlan> part = planNested(shell, [&](const ClusterSnapshot &now) {
             return planDrbd({.kind = VerbKind::Connect, .node = node, .resource = resource}, now);
         });
