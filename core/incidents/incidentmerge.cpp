@@ -197,7 +197,18 @@ IncidentRecord withLoggedEnd(IncidentRecord known, const IncidentRecord &logged)
     return withMissingFields(known, logged);
 }
 
-// A later reading of the logs corrects an earlier one, unless the logs were rotated in between.
+QSet<QString> machinesQuotedIn(const IncidentRecord &record)
+{
+    QSet<QString> machines;
+    for (const TimelineEntry &entry : record.timeline) {
+        if (!entry.machine.isEmpty() && !isLogExcerpt(entry))
+            machines << entry.machine;
+    }
+    return machines;
+}
+
+// A later reading of the logs corrects an earlier one, unless the logs were rotated in between, or
+// it lacks the log of a node.
 IncidentRecord withNewerLogRecord(const IncidentRecord &known, IncidentRecord logged)
 {
     QList<TimelineEntry> excerpts = known.timeline;
@@ -206,7 +217,8 @@ IncidentRecord withNewerLogRecord(const IncidentRecord &known, IncidentRecord lo
     const bool isLessComplete = !logged.until.isValid()
         || logged.timeline.size() < known.timeline.size() - excerpts.size();
     const bool addsEnd = hasUnknownEnd(known) && logged.until.isValid() && !hasUnknownEnd(logged);
-    if (known.until.isValid() && !hasNewOutages && isLessComplete)
+    const bool lacksNode = !machinesQuotedIn(logged).contains(machinesQuotedIn(known));
+    if (known.until.isValid() && (lacksNode || (!hasNewOutages && isLessComplete)))
         return addsEnd ? withLoggedEnd(known, logged) : known;
     addAnnotations(logged, known);
     logged.guestNames.insert(known.guestNames); // a guest may have been deleted since

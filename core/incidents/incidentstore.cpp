@@ -65,6 +65,7 @@ struct IncidentStore::Private {
     bool applyStoredMarkers(const IncidentMarkers &all);
 
     IncidentStore &store;
+    bool awaitsLogs = false;
     QList<IncidentRecord> records;
     IncidentMarkers markers;
     QList<Acceptance> acceptances; // parsed from `markers`
@@ -256,6 +257,17 @@ void IncidentStore::open(const QString &file, const QString &historyFile)
 bool IncidentStore::isLoading() const
 {
     return d->loading;
+}
+
+bool IncidentStore::awaitsLogs() const
+{
+    return d->awaitsLogs;
+}
+
+void IncidentStore::setAwaitsLogs(bool awaits)
+{
+    if (std::exchange(d->awaitsLogs, awaits) != awaits)
+        emit changed();
 }
 
 Message IncidentStore::storageProblem() const

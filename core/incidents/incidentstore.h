@@ -28,6 +28,9 @@ public:
     // call has an effect.
     void open(const QString &file, const QString &historyFile = {});
     bool isLoading() const; // between open() and loaded()
+    // Until the nodes' logs are first read, incidents and outages may be missing.
+    bool awaitsLogs() const;
+    void setAwaitsLogs(bool awaits);
     // Describes a failing write or a file that was set aside. Empty if there is no problem.
     Message storageProblem() const;
 
@@ -58,7 +61,7 @@ signals:
     void opened(const Core::IncidentRecord &record);
     void worsened(const Core::IncidentRecord &record);
     void ended(const Core::IncidentRecord &record);
-    void changed(); // records(), acceptances() or storageProblem() changed
+    void changed(); // records(), acceptances(), awaitsLogs() or storageProblem() changed
     void loaded();
 
 private:

@@ -104,9 +104,11 @@ void IncidentLogReader::checkNewConnections()
             connected << node;
     }
     // The delay for later reads also limits the cost of a flapping connection.
-    if (!m_connected.contains(connected))
-        readAfter(m_nodes.isEmpty() ? logReadAfterConnecting : logReadAfterIncident);
-    m_connected = connected;
+    if (std::exchange(m_connected, connected).contains(connected))
+        return;
+    readAfter(m_nodes.isEmpty() ? logReadAfterConnecting : logReadAfterIncident);
+    if (m_nodes.isEmpty())
+        m_parts.incidents.setAwaitsLogs(true);
 }
 
 void IncidentLogReader::readAfter(std::chrono::milliseconds delay)
@@ -224,6 +226,7 @@ void IncidentLogReader::reconstruct(void (IncidentLogReader::*then)(const QList<
     whenDone(QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), work), this,
              [this, then](const QList<IncidentRecord> &records) {
                  m_parts.incidents.merge(records);
+                 m_parts.incidents.setAwaitsLogs(false);
                  (this->*then)(records);
              });
 }

@@ -151,8 +151,8 @@ QString IncidentsPage::emptyText() const
         return m_source->replay()->state().eventsReady
             ? tr("No incident up to this point of the recording.\nPlay it, or move the slider.")
             : tr("Loading the incidents…");
-    if (m_source && m_source->awaitsFirstPoll()) // the nodes' logs are read afterwards
-        return tr("Loading the incidents…");
+    if (m_source && (m_source->awaitsFirstPoll() || m_source->monitor().incidents().awaitsLogs()))
+        return tr("Reading the logs…");
     return tr("No incidents.\nFailures and planned work are listed here with their cause, outages "
               "and timeline.");
 }

@@ -66,6 +66,20 @@ class TstIncidentStore : public QObject
 {
     Q_OBJECT
 private slots:
+    void oneLogDoesNotReplaceAReadingOfBoth()
+    {
+        IncidentRecord ofBoth = nodeFailure("a", 400, 490, IncidentOrigin::Logs);
+        ofBoth.timeline << TimelineEntry{
+            .at = at(480), .text = message("booted"), .machine = u"node1"_s, .quote = u"Linux"_s};
+        IncidentRecord ofOne = nodeFailure("b", 0, 490, IncidentOrigin::Logs);
+        ofOne.timeline.fill(TimelineEntry(ofOne.timeline.first()), 4);
+        IncidentStore store;
+        store.merge({ofBoth});
+        store.merge({ofOne});
+        QCOMPARE(store.records().size(), 1);
+        QCOMPARE(store.records().first().outages, ofBoth.outages);
+    }
+
     void everyFieldSurvivesJson()
     {
         IncidentRecord record = nodeFailure("a", 0, 90, IncidentOrigin::Watcher);
