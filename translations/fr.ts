@@ -16982,8 +16982,8 @@
         <translation>configurer un BMC, ou afficher ses capteurs et ses événements</translation>
     </message>
     <message>
-        <source>%1: unknown BMC certificate %2; compare it with the BMC&apos;s own, then run: binomectl bmc CLUSTER %1 trust %3</source>
-        <translation>%1&#xa0;: certificat de BMC inconnu %2&#xa0;; comparez-le à celui du BMC, puis lancez&#xa0;: binomectl bmc CLUSTER %1 trust %3</translation>
+        <source>%1: unknown BMC certificate %2; compare it with the BMC&apos;s own, then run: binomectl bmc CLUSTER trust %1 %3</source>
+        <translation>%1&#xa0;: certificat de BMC inconnu %2&#xa0;; comparez-le à celui du BMC, puis lancez&#xa0;: binomectl bmc CLUSTER trust %1 %3</translation>
     </message>
     <message>
         <source>The BMC has more records than Binôme reads</source>
@@ -21675,10 +21675,12 @@
     </message>
     <message>
         <source>under HA: %1; waiting for %2: %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>sous HA&#xa0;: %1&#xa0;; en attente de %2&#xa0;: %3</translation>
     </message>
     <message>
         <source>%1. Also down, without HA: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1. Également à l’arrêt, hors HA&#xa0;: %2</translation>
     </message>
     <message>
@@ -23780,6 +23782,175 @@
     <message>
         <source>Look for disk errors with “dmesg” on both nodes. Save what can still be read, and restore the rest from a backup</source>
         <translation>Cherchez des erreurs de disque avec «&#xa0;dmesg&#xa0;» sur les deux nœuds. Sauvegardez ce qui reste lisible, et restaurez le reste depuis une sauvegarde</translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>Commande&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 has not seen %2 since it started, so wait_for_all withholds its quorum</source>
+        <translation>%1 n’a pas vu %2 depuis son démarrage&#xa0;: wait_for_all lui refuse donc le quorum</translation>
+    </message>
+    <message>
+        <source>%1 waits for %2, and starts nothing alone</source>
+        <translation>%1 attend %2 et ne démarre rien seul</translation>
+    </message>
+    <message>
+        <source>Bring %2 back. If you cannot, make sure that it is off, then force quorum on %1</source>
+        <translation>Remettez %2 en service. À défaut, assurez-vous qu’il est éteint, puis forcez le quorum sur %1</translation>
+    </message>
+    <message>
+        <source>its guests keep running, but none can be started or changed</source>
+        <translation>ses VM continuent de tourner, mais aucune ne peut être démarrée ni modifiée</translation>
+    </message>
+    <message>
+        <source>no DRBD resource; %1 may replicate its data itself</source>
+        <translation>aucune ressource DRBD&#xa0;; %1 réplique peut-être ses données par ses propres moyens</translation>
+    </message>
+    <message>
+        <source>Migrate %1 to the other node, so that only one node writes to this resource</source>
+        <translation>Migrez %1 vers l’autre nœud, pour qu’un seul nœud écrive sur cette ressource</translation>
+    </message>
+    <message>
+        <source>it stays stopped until its saved copy is restored or dropped</source>
+        <translation>elle reste arrêtée jusqu’à ce que sa copie sauvegardée soit restaurée ou abandonnée</translation>
+    </message>
+    <message>
+        <source>Decide on its saved copy, on the Replication page</source>
+        <translation>Décidez du sort de sa copie sauvegardée, sur la page Réplication</translation>
+    </message>
+    <message>
+        <source>%1. Not responding: %2</source>
+        <translation>%1. Sans réponse&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1, and possibly %2 more</source>
+        <translation>%1, et peut-être %2 de plus</translation>
+    </message>
+    <message>
+        <source>Also down, without HA: %1</source>
+        <translation>Également à l’arrêt, hors HA&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Suspended by DRBD: %1</source>
+        <translation>Écritures suspendues par DRBD&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Without HA, and down if they were running: %1</source>
+        <translation>Hors HA, et à l’arrêt si elles tournaient&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>under HA: %1. %2</source>
+        <translation>sous HA&#xa0;: %1. %2</translation>
+    </message>
+    <message>
+        <source>%1 has no usable copy of %2. Bring %3 back, and keep its disks</source>
+        <translation>%1 n’a aucune copie utilisable de %2. Remettez %3 en service, et conservez ses disques</translation>
+    </message>
+    <message>
+        <source>%1. Other guests: %2</source>
+        <translation>%1. Autres VM&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum, and so does not fence it</source>
+        <translation>%1 n’a pas le quorum, et ne lance donc pas son fencing</translation>
+    </message>
+    <message>
+        <source>Unfreeze it, or end the maintenance</source>
+        <translation>Dégelez-la, ou mettez fin à la maintenance</translation>
+    </message>
+    <message>
+        <source>Also down: %1</source>
+        <translation>Également à l’arrêt&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Down: %1</source>
+        <translation>À l’arrêt&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The migration of %1 keeps failing</source>
+        <translation>La migration de %1 échoue à répétition</translation>
+    </message>
+    <message>
+        <source>%1 (also %2)</source>
+        <translation>%1 (ainsi que %2)</translation>
+    </message>
+    <message>
+        <source>Copy this file or folder to the other node, or remove it from the guest. A CD image can be ejected</source>
+        <translation>Copiez ce fichier ou ce dossier sur l’autre nœud, ou retirez-le de la VM. Une image de CD peut être éjectée</translation>
+    </message>
+    <message>
+        <source>Bring the copy of %1 on %2 up to date</source>
+        <translation>Remettez à jour la copie de %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Repair its replication job, then replicate it</source>
+        <translation>Réparez sa tâche de réplication, puis répliquez-la</translation>
+    </message>
+    <message>
+        <source>Move or ban commands have banned %1 from %2</source>
+        <translation>Des commandes move ou ban ont interdit %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Clear the constraints. Pacemaker then starts it</source>
+        <translation>Levez les contraintes. Pacemaker la démarrera ensuite</translation>
+    </message>
+    <message>
+        <source>Fix the cause, then clean up the failures</source>
+        <translation>Corrigez la cause, puis effacez les échecs</translation>
+    </message>
+    <message>
+        <source>Pacemaker does not manage it, and so does not start it</source>
+        <translation>Pacemaker ne la gère pas, et ne la démarre donc pas</translation>
+    </message>
+    <message>
+        <source>it stays down until this is fixed</source>
+        <translation>elle reste à l’arrêt tant que ce problème n’est pas corrigé</translation>
+    </message>
+    <message>
+        <source>Its agent sets the promotion score. Run “crm_mon -1A” to read it, then repair the replication to %1</source>
+        <translation>Son agent fixe le score de promotion. Lisez-le avec «&#xa0;crm_mon -1A&#xa0;», puis réparez la réplication vers %1</translation>
+    </message>
+    <message>
+        <source>Run “crm_simulate -sL” to see which score keeps it off %1</source>
+        <translation>Exécutez «&#xa0;crm_simulate -sL&#xa0;» pour voir quel score l’écarte de %1</translation>
+    </message>
+    <message>
+        <source>%1 stopped it on %2</source>
+        <translation>%1 l’a arrêtée le %2</translation>
+    </message>
+    <message>
+        <source>it will start again when its node boots</source>
+        <translation>elle redémarrera au prochain démarrage de son nœud</translation>
+    </message>
+    <message>
+        <source>Start it, or turn off its option “Start at boot”</source>
+        <translation>Démarrez-la, ou désactivez son option «&#xa0;Démarrer à l’amorçage&#xa0;»</translation>
+    </message>
+    <message>
+        <source>corosync runs on %1, but /etc/pve cannot be read there</source>
+        <translation>corosync tourne sur %1, mais /etc/pve y est illisible</translation>
+    </message>
+    <message>
+        <source>Run “systemctl status pve-cluster” on %1, and start that service</source>
+        <translation>Exécutez «&#xa0;systemctl status pve-cluster&#xa0;» sur %1, et démarrez ce service</translation>
+    </message>
+    <message>
+        <source>the last %1 attempts have failed, and it stays on %2</source>
+        <translation>les %1 dernières tentatives ont échoué, et elle reste sur %2</translation>
+    </message>
+    <message>
+        <source>Fix the reported error. To stop the attempts, turn off the failback of this guest</source>
+        <translation>Corrigez l’erreur indiquée. Pour arrêter les tentatives, désactivez le failback de cette VM</translation>
+    </message>
+    <message>
+        <source>%1 (estimate)</source>
+        <translation>%1 (estimation)</translation>
+    </message>
+    <message>
+        <source>%1: unknown BMC certificate %2; compare it with the BMC&apos;s own, then run: binomectl bmc CLUSTER %1 trust %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
+        <translation>%1 : certificat de BMC inconnu %2 ; comparez-le à celui du BMC, puis lancez : binomectl bmc CLUSTER %1 trust %3</translation>
     </message>
 </context>
 <context>
@@ -28053,6 +28224,10 @@ Play it, or move the slider.</source>
         <translation>Aucun incident jusqu’à cet instant de l’enregistrement.
 Lancez la lecture ou déplacez le curseur.</translation>
     </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>Lecture des journaux…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::Inspector</name>
@@ -30210,14 +30385,6 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         </translation>
     </message>
     <message>
-        <source>This also explains:</source>
-        <translation>Ce problème explique aussi&#xa0;:</translation>
-    </message>
-    <message>
-        <source>Next step: %1</source>
-        <translation>Étape suivante&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>ID: %1</source>
         <translation>Identifiant&#xa0;: %1</translation>
     </message>
@@ -30252,6 +30419,26 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>This includes:</source>
         <translation>Ce problème comprend&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Cause</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>Effet</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Étape suivante</translation>
+    </message>
+    <message>
+        <source>Hide the evidence</source>
+        <translation>Masquer les constats</translation>
+    </message>
+    <message>
+        <source>Show the evidence</source>
+        <translation>Afficher les constats</translation>
     </message>
 </context>
 <context>
@@ -30428,6 +30615,14 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>Take over…</source>
         <translation>Reprendre…</translation>
     </message>
+    <message>
+        <source>Migrate…</source>
+        <translation>Migrer…</translation>
+    </message>
+    <message>
+        <source>Migrate %1…</source>
+        <translation>Migrer %1…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ProblemsPage</name>
@@ -30456,6 +30651,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
 Checks run automatically on the data that the nodes report.</source>
         <translation>Aucun problème ouvert.
 Les contrôles portent automatiquement sur les données fournies par les nœuds.</translation>
+    </message>
+    <message>
+        <source>Open (%1), advice (%2)</source>
+        <translation>Ouverts (%1), conseils (%2)</translation>
     </message>
 </context>
 <context>

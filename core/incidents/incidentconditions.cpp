@@ -180,22 +180,15 @@ IncidentCondition guestCondition(const Problem &problem, const GuestView &guest,
         condition.delay = guestRestartsWithin; // a snapshot or a backup pauses a guest briefly
         condition.cause.text = problem.title;
     }
+    if (!problem.cause.isEmpty()) {
+        condition.cause.text = problem.cause;
+        condition.cause.detail = CauseDetail::Stated;
+    }
     for (const EvidenceRef &output : guest.evidence)
         condition.cause.evidence << CauseEvidence{
             Message::tr("State of %1 according to %2", {name, output.machine.text()}), output,
             problem.subject};
     return condition;
-}
-
-IncidentCondition withReportedError(IncidentCondition failure, const ClusterView &view)
-{
-    for (const Problem &report : view.health.problems) {
-        if (report.guest != failure.guest || report.specificCode != u"pve.guestfailure")
-            continue;
-        failure.cause.text = report.consequence;
-        failure.cause.detail = CauseDetail::Stated;
-    }
-    return failure;
 }
 
 IncidentCondition maintenanceCondition(const Problem &problem, const ClusterSnapshot &snapshot)
@@ -250,14 +243,14 @@ IncidentCondition generalCondition(const Problem &problem)
         || problem.kind == ProblemKind::ResourceFailed;
     const bool isFailover
         = isFailoverProblem(problem.kind) && problem.state != VerdictState::Unknown;
-    const Message &detail = problem.consequence.isEmpty() ? problem.title : problem.consequence;
+    const Message &detail = problem.detail().isEmpty() ? problem.title : problem.detail();
     IncidentCondition condition{
         .type = isFailover ? IncidentType::FailoverNotReady : IncidentType::Problem,
         .subject = problem.subject,
         .severity = std::max(problem.state, VerdictState::Warning),
         .delay = alertDelayOf(problem),
         .cause = {detail, causeEvidenceFrom(problem.title, problem.evidence)},
-        .guest = problem.guest,
+        .guest = problem.remedy == Remedy::Migrate ? 0 : problem.guest,
         .title = problem.title,
         .removesOnlyMargin
         = problem.verdict == VerdictKind::Failover && problem.state != VerdictState::Unknown,
@@ -306,8 +299,6 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
     case ReplicationInterrupted:
         return {replicationCondition(problem, view)};
     case GuestFailed:
-        return {withReportedError(
-            guestCondition(problem, *guestOf(view, problem.guest), snapshot, context), view)};
     case RunsTwice:
     case GuestDown:
     case GuestPaused:
@@ -332,7 +323,8 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
 {
     if (isSettingProblem(problem))
         condition.guests << QString::number(problem.guest);
-    else if (problem.guest > 0 && problem.kind != ProblemKind::Check)
+    else if (problem.guest > 0 && problem.kind != ProblemKind::Check
+             && problem.kind != ProblemKind::NoFailover) // its guest is the one to migrate
         condition.guests << problem.subject;
     for (const Problem &effect : problems) {
         const bool isEffect = effect.explainedBy == condition.problem
@@ -342,7 +334,7 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
         if (effect.verdict == VerdictKind::Service || effect.verdict == VerdictKind::Data)
             condition.severity = std::max(condition.severity, effect.state);
         if (effect.guest > 0 && effect.kind != ProblemKind::Check
-            && !condition.guests.contains(effect.subject))
+            && effect.kind != ProblemKind::NoFailover && !condition.guests.contains(effect.subject))
             condition.guests << effect.subject;
     }
 }

@@ -254,8 +254,10 @@ QList<IncidentCondition> membershipConditions(const Problem &problem, const Clus
                  .cause = {Message::tr("The cluster services stopped on all nodes")}}};
     }
     if (problem.kind == ProblemKind::QuorumLost) {
-        if (const auto quorum = quorumCondition(machineOf(snapshot, problem.node), snapshot))
+        if (auto quorum = quorumCondition(machineOf(snapshot, problem.node), snapshot)) {
+            quorum->severity = problem.state;
             return {*quorum};
+        }
     }
     if (problem.kind == ProblemKind::NodesSeparated)
         return {{.type = IncidentType::FencingFailure,

@@ -6,6 +6,7 @@
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/problemrows.h"
 #include "core/model/health/verdicts.h"
 #include "core/monitor/subjectstates.h"
 
@@ -142,10 +143,12 @@ std::optional<TrackedProblem> bannerProblemOf(const ClusterMonitor &monitor, con
         leading = unobservedIncidentProblem(monitor);
     const Problems &problems = monitor.view().health.problems;
     const Problem *worst = worstProblemOfVerdicts(problems);
-    if (!worst || (leading && rank(leading->problem.state) >= rank(worst->state)))
-        return leading;
-    TrackedProblem cause = withTracking(rootCauseOf(*worst, problems), monitor);
-    cause.problem.state = worst->state;
-    return cause;
+    if (worst && (!leading || rank(leading->problem.state) < rank(worst->state))) {
+        leading = withTracking(rootCauseOf(*worst, problems), monitor);
+        leading->problem.state = worst->state;
+    }
+    if (leading)
+        leading->problem = withEffects(leading->problem, effectsOf(leading->problem, problems));
+    return leading;
 }
 } // namespace Core

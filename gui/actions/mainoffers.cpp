@@ -82,15 +82,6 @@ void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const Clu
     if (!sides.isEmpty())
         offers << (open == sides.cend() ? sides.last() : *open);
 }
-
-// The writes of a guest may depend on an action on the node that holds them.
-bool actsOnNode(Core::Remedy remedy)
-{
-    using enum Core::Remedy;
-    constexpr std::array remedies{RestoreNode, PowerOn,    PauseReplication, EndMaintenance,
-                                  JoinCluster, Disconnect, Demote,           Promote};
-    return std::ranges::count(remedies, remedy) > 0;
-}
 } // namespace
 
 QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view)
@@ -114,75 +105,10 @@ QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view)
     return offers;
 }
 
-std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
+ActionOffer remedyOffer(const Core::Verb &fix, const ClusterView &view)
 {
-    using Core::Remedy;
-    using Row = std::pair<Remedy, VerbKind>;
-    constexpr std::array verbs{
-        Row{Remedy::AckFence, VerbKind::AckFence},
-        Row{Remedy::LowerVotes, VerbKind::LowerVotes},
-        Row{Remedy::PowerOn, VerbKind::PowerOn},
-        Row{Remedy::PowerOff, VerbKind::PowerOff},
-        Row{Remedy::ResetService, VerbKind::RecoverService},
-        Row{Remedy::RestartDaemons, VerbKind::RestartDaemons},
-        Row{Remedy::RunDrill, VerbKind::DrillPowerLoss},
-        Row{Remedy::EndMaintenance, VerbKind::EndMaintenance},
-        Row{Remedy::ArmHa, VerbKind::ArmHa},
-        Row{Remedy::StartGuest, VerbKind::StartGuest},
-        Row{Remedy::Unfreeze, VerbKind::ThawService},
-        Row{Remedy::ClearConstraints, VerbKind::ClearBans},
-        Row{Remedy::Replicate, VerbKind::Replicate},
-        Row{Remedy::AttachDisk, VerbKind::Attach},
-        Row{Remedy::RestoreVotes, VerbKind::RestoreVotes},
-        Row{Remedy::JoinCluster, VerbKind::JoinCluster},
-        Row{Remedy::StartCluster, VerbKind::ColdStart},
-        Row{Remedy::RestoreNode, VerbKind::RestoreNode},
-        Row{Remedy::PauseReplication, VerbKind::PauseReplication},
-        Row{Remedy::DiscardWrites, VerbKind::DiscardWrites},
-        Row{Remedy::ReplaceDisk, VerbKind::ReplaceDisk},
-        Row{Remedy::StartOlderCopy, VerbKind::EnableService},
-        Row{Remedy::DisableGuest, VerbKind::DisableService},
-        Row{Remedy::Disconnect, VerbKind::Disconnect},
-        Row{Remedy::Demote, VerbKind::Secondary},
-        Row{Remedy::Promote, VerbKind::Primary},
-        Row{Remedy::TakeOver, VerbKind::TakeOverGuest},
-    };
-    constexpr std::array withoutVerb{Remedy::None, Remedy::RepairSplitBrain, Remedy::ResumeJob,
-                                     Remedy::AbandonJob};
-    static_assert(verbs.size() + withoutVerb.size() == Core::enumWords<Remedy>.size());
-    const Row *row = Core::firstWith(verbs, &Row::first, remedy);
-    return row ? std::optional(row->second) : std::nullopt;
-}
-
-Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot)
-{
-    if (problem.guest > 0 && !actsOnNode(problem.remedy))
-        return guestSubject(problem.guest);
-    if (!problem.node.isEmpty())
-        return machineSubject(problem.node);
-    const QList<Core::NodeName> nodes = Core::nodesOf(snapshot);
-    for (const Core::NodeName &node : nodes) {
-        if (Core::isMachineReachable(Core::machineOf(snapshot, node)))
-            return machineSubject(node);
-    }
-    // A cold start begins with the node that stopped last.
-    const auto last = std::ranges::max_element(nodes, {}, [&](const Core::NodeName &node) {
-        return Core::machineOf(snapshot, node).contact.since;
-    });
-    return machineSubject(last == nodes.end() ? Core::NodeName() : *last);
-}
-
-ActionOffer remedyOffer(Core::VerbKind kind, const Core::Problem &problem, const ClusterView &view)
-{
-    const Subject subject = remedySubject(problem, *view.snapshot);
-    if (const std::optional<ActionOffer> inMenu = offerOf(kind, subject, view))
-        return *inMenu;
-    const int guest = subject.kind == SubjectKind::Guest ? problem.guest : 0;
-    Core::Verb verb{.kind = kind, .vmid = guest, .resource = problem.resource};
-    if (kind == VerbKind::DiscardWrites)
-        verb.target = problem.node;
-    if (guest == 0)
-        verb.node = problem.node.isEmpty() ? Core::nodesOf(*view.snapshot).value(0) : problem.node;
-    return offerOf(verb, view);
+    const Subject subject = fix.vmid != 0 ? guestSubject(fix.vmid) : machineSubject(fix.node);
+    const std::optional<ActionOffer> inMenu = offerOf(fix.kind, subject, view);
+    return inMenu ? *inMenu : offerOf(fix, view);
 }
 } // namespace Gui

@@ -14,10 +14,6 @@ struct MainOffer {
     ActionOffer offer;
 };
 QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view);
-// Returns nullopt if the remedy is not a single action.
-std::optional<Core::VerbKind> verbOf(Core::Remedy remedy);
-// Returns the target of a problem's remedy. A cluster-wide remedy is run on a reachable node.
-Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot);
 // If no menu offers the verb at the moment, its plan says why.
-ActionOffer remedyOffer(Core::VerbKind kind, const Core::Problem &problem, const ClusterView &view);
+ActionOffer remedyOffer(const Core::Verb &fix, const ClusterView &view);
 } // namespace Gui

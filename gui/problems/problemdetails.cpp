@@ -56,26 +56,46 @@ ProblemQuotes collectProblemEvidence(const Core::Problem &problem, const Cluster
     return {quotes.join(u"\n\n"_s), sources.join(u'\n')};
 }
 
-QString problemListText(const QString &heading, const Core::Problems &problems)
+QString problemListText(const Core::Problems &problems)
 {
     QStringList lines;
     for (const Core::Problem &problem : problems)
         lines << u"• "_s + problemTitle(problem);
-    if (lines.isEmpty())
-        return {};
     const int more = int(lines.size() - effectsListed);
     lines = lines.mid(0, effectsListed);
     if (more > 0)
         lines << ProblemDetails::tr("and %n more", nullptr, more);
-    return heading + u'\n' + lines.join(u'\n');
+    return lines.join(u'\n');
+}
+
+QString joinedParagraphs(QStringList paragraphs)
+{
+    paragraphs.removeAll(QString());
+    return paragraphs.join(u'\n');
 }
 } // namespace
 
+ProblemDetails::Section::Section(const QString &name)
+    : heading(textLabel({}, "section")), text(textLabel())
+{
+    text->setObjectName(name);
+    text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+}
+
+void ProblemDetails::Section::show(const QString &content) const
+{
+    text->setText(content);
+    heading->setVisible(!content.isEmpty());
+    text->setVisible(!content.isEmpty());
+}
+
 ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     : QFrame(parent), m_title(textLabel({}, "title")), m_text(textLabel()),
-      m_evidenceTitle(textLabel({}, "section")), m_evidence(makeOutputTextEdit(theme)),
-      m_source(textLabel({}, "muted")), m_incident(linkButton()), m_manual(linkButton()),
-      m_accept(new QPushButton), m_abandon(new QPushButton), m_fix(new QPushButton)
+      m_cause(u"problemCause"_s), m_effect(u"problemEffect"_s), m_steps(u"problemFix"_s),
+      m_fold(linkButton()), m_folded(new QWidget), m_ids(textLabel({}, "muted")),
+      m_evidence(makeOutputTextEdit(theme)), m_source(textLabel({}, "muted")),
+      m_incident(linkButton()), m_manual(linkButton()), m_accept(new QPushButton),
+      m_abandon(new QPushButton), m_fix(new QPushButton)
 {
     setObjectName(u"panelCard"_s);
 
@@ -87,21 +107,35 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     m_fix->setProperty("role", u"primary"_s);
     m_text->setObjectName(u"problemText"_s);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_ids->setObjectName(u"problemIds"_s);
+    m_ids->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_fold->setObjectName(u"problemEvidence"_s);
+    m_fold->setCheckable(true);
+    m_folded->setLayout(vbox({m_ids, {m_evidence, 1}, m_source}, 8));
+    m_folded->hide();
     auto *content = new QWidget;
     content->setObjectName(u"panelText"_s);
     content->setLayout(vbox({m_title,
                              m_text,
+                             m_cause.heading,
+                             m_cause.text,
+                             m_effect.heading,
+                             m_effect.text,
+                             m_steps.heading,
+                             m_steps.text,
                              hbox({m_incident, m_manual, space}, 8),
-                             m_evidenceTitle,
-                             {m_evidence, 4},
-                             m_source,
+                             hbox({m_fold, space}, 8),
+                             {m_folded, 4},
                              space},
                             8));
     QScrollArea *area = makeScrollArea(content);
     area->setFocusPolicy(Qt::NoFocus);
     setLayout(vbox({{area, 1}, hbox({m_accept, space, m_abandon, m_fix}, 4)}, 8, {12, 12, 12, 12}));
     whenLanguageChanges(this, [this] {
-        m_evidenceTitle->setText(tr("Evidence"));
+        m_cause.heading->setText(tr("Cause"));
+        m_effect.heading->setText(tr("Effect"));
+        m_steps.heading->setText(tr("Next step"));
+        updateFold();
         m_evidence->setAccessibleName(tr("Evidence"));
         m_incident->setText(tr("View incident"));
         m_manual->setText(tr("View in the manual"));
@@ -109,6 +143,7 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
         m_abandon->setText(tr("Abandon…"));
         m_fix->setText(tr("Fix"));
     });
+    connect(m_fold, &QToolButton::toggled, this, &ProblemDetails::updateFold);
     connect(m_abandon, &QPushButton::clicked, this, &ProblemDetails::abandonRequested);
     connect(m_fix, &QPushButton::clicked, this, &ProblemDetails::fixRequested);
     connect(m_manual, &QToolButton::clicked, this, &ProblemDetails::manualRequested);
@@ -122,6 +157,12 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     });
 }
 
+void ProblemDetails::updateFold()
+{
+    m_fold->setText(m_fold->isChecked() ? tr("Hide the evidence") : tr("Show the evidence"));
+    m_folded->setVisible(m_fold->isChecked());
+}
+
 void ProblemDetails::show(const Core::ProblemRow &row, const ClusterSource &source,
                           const QString &incident)
 {
@@ -131,23 +172,27 @@ void ProblemDetails::show(const Core::ProblemRow &row, const ClusterSource &sour
     m_incidentId = incident;
     m_isAccepted = problem.acceptance.has_value();
     m_title->setText(problemTitle(problem));
-    QStringList paragraphs{Core::rendered(problem.consequence)};
-    if (const QString step = nextStepText(problem); !step.isEmpty())
-        paragraphs << tr("Next step: %1").arg(step);
-    if (problem.acceptance)
-        paragraphs << acceptanceSentence(*problem.acceptance);
+    const bool repeatsCause = problem.consequence == problem.cause;
+    const QString consequence = repeatsCause ? QString() : Core::rendered(problem.consequence);
+    const bool hasCause = !problem.cause.isEmpty();
+    m_text->setText(joinedParagraphs(
+        {hasCause ? QString() : consequence,
+         problem.acceptance ? acceptanceSentence(*problem.acceptance) : QString()}));
+    m_text->setVisible(!m_text->text().isEmpty());
+    m_cause.show(Core::rendered(problem.cause));
+    m_effect.show(
+        joinedParagraphs({hasCause ? consequence : QString(), problemListText(row.effects)}));
+    m_steps.show(nextStepText(problem));
+    QStringList ids{tr("ID: %1").arg(row.id)};
     if (row.members.size() > 1)
-        paragraphs << problemListText(tr("This includes:"), row.members);
-    paragraphs << problemListText(tr("This also explains:"), row.effects)
-               << tr("ID: %1").arg(row.id);
-    paragraphs.removeAll(QString());
-    m_text->setText(paragraphs.join(u"\n\n"_s));
+        ids << tr("This includes:") << problemListText(row.members);
+    m_ids->setText(ids.join(u'\n'));
 
     const auto [lines, sources] = collectProblemEvidence(problem, source);
     if (lines != m_evidence->toPlainText())
         m_evidence->setPlainText(lines);
     m_source->setText(sources);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_evidenceTitle, m_evidence, m_source})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_evidence, m_source})
         part->setVisible(!lines.isEmpty());
 
     m_incident->setVisible(!m_incidentId.isEmpty());

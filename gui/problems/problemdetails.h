@@ -17,8 +17,7 @@ namespace Gui
 class ClusterSource;
 class Theme;
 
-// Shows the details of a problem: its consequence, the next step, the problems that it causes, and
-// its evidence.
+// Shows a problem as its cause, its effect and its fix. The evidence and the ids are folded.
 class ProblemDetails : public QFrame
 {
     Q_OBJECT
@@ -36,9 +35,24 @@ signals:
     void manualRequested();
 
 private:
+    struct Section {
+        explicit Section(const QString &name);
+        void show(const QString &content) const; // hides the section if it is empty
+
+        QLabel *heading;
+        QLabel *text;
+    };
+
+    void updateFold();
+
     QLabel *m_title;
     QLabel *m_text;
-    QLabel *m_evidenceTitle;
+    Section m_cause;
+    Section m_effect;
+    Section m_steps;
+    QToolButton *m_fold;
+    QWidget *m_folded;
+    QLabel *m_ids;
     QPlainTextEdit *m_evidence;
     QLabel *m_source;
     QToolButton *m_incident;

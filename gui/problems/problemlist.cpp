@@ -24,7 +24,9 @@ constexpr int leftAndCentered = int(Qt::AlignLeft | Qt::AlignVCenter);
 
 ProblemGroup groupOfRow(const Core::ProblemRow &row)
 {
-    return groupOf(row.members.first());
+    // A lost node that keeps guests down is no longer a matter for the next failure.
+    const Core::Problem &cause = row.members.first();
+    return row.lead().state != cause.state ? ProblemGroup::Now : groupOf(cause);
 }
 } // namespace
 
@@ -58,7 +60,7 @@ void ProblemList::setRows(const QList<Core::ProblemRow> &rows, const QDateTime &
         const Core::Problem problem = cause.lead();
         QTreeWidgetItem &row = *m_rows.value(problem.id());
         const QString detail = problem.acceptance ? acceptanceSentence(*problem.acceptance)
-                                                  : Core::rendered(problem.consequence);
+                                                  : Core::rendered(problem.detail());
         const QString title = problemTitle(problem).simplified();
         row.setText(Description, detail.isEmpty() ? title : title + u'\n' + detail.simplified());
         row.setData(Description, ToneRole, int(problemTone(problem)));

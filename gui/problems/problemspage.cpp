@@ -48,7 +48,7 @@ void noteRunningPlan(QList<Core::TrackedProblem> &problems, const Core::ActionPl
             continue;
         problem.consequence
             = Core::Message::tr("Action in progress: %1", {Core::MessageList{plan.title}});
-        problem.nextStep = {};
+        problem.cause = problem.nextStep = {};
         problem.remedy = Core::Remedy::None;
     }
 }
@@ -84,7 +84,7 @@ ProblemsPage::ProblemsPage(const Theme &theme, QWidget *parent)
     whenLanguageChanges(this, [this] {
         m_title->setText(tr("Problems"));
         m_list->setAccessibleName(tr("Problems"));
-        showCounts(0, 0);
+        showCounts({}, 0);
         refresh();
     });
 }
@@ -163,7 +163,7 @@ void ProblemsPage::refresh()
         else if (!isChecking || row.members.first().state != Core::VerdictState::Unknown)
             open << row;
     }
-    showCounts(open.size(), accepted.size());
+    showCounts(open, accepted.size());
     const bool showsOpen = m_filter->choice() == OpenProblems;
     m_rows = showsOpen ? open : accepted;
     m_list->setRows(m_rows, m_source ? m_source->now() : QDateTime());
@@ -178,9 +178,14 @@ void ProblemsPage::refresh()
     showSelected();
 }
 
-void ProblemsPage::showCounts(qsizetype open, qsizetype accepted)
+// The first number is that of the sidebar's badge.
+void ProblemsPage::showCounts(const QList<Core::ProblemRow> &open, qsizetype accepted)
 {
-    m_filter->setTexts({tr("Open (%1)").arg(open), tr("Accepted (%1)").arg(accepted)});
+    const qsizetype faults = std::ranges::count_if(open, &Core::ProblemRow::needsAttention);
+    const qsizetype advice = open.size() - faults;
+    m_filter->setTexts({advice == 0 ? tr("Open (%1)").arg(faults)
+                                    : tr("Open (%1), advice (%2)").arg(faults).arg(advice),
+                        tr("Accepted (%1)").arg(accepted)});
 }
 
 std::optional<Core::TrackedProblem> ProblemsPage::problemWithId(const QString &id) const

@@ -48,7 +48,8 @@ QString groupTitle(ProblemGroup group)
 
 void insertClusterName(Core::Problem &problem, const QString &cluster)
 {
-    for (Core::Message *text : {&problem.title, &problem.consequence, &problem.nextStep}) {
+    for (Core::Message *text :
+         {&problem.title, &problem.cause, &problem.consequence, &problem.nextStep}) {
         const QString original = Core::rendered(*text);
         if (const QString named = Core::withClusterName(original, cluster); named != original)
             *text = Core::message("%1", {named});
@@ -176,6 +177,10 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::Promote:
     case Core::Remedy::TakeOver:
         return copyRemedyText(problem);
+    case Core::Remedy::Migrate:
+        return Core::isIdFromGuestName(problem.guest)
+            ? ProblemWords::tr("Migrate…")
+            : ProblemWords::tr("Migrate %1…").arg(problem.guest);
     case Core::Remedy::Unfreeze:
         return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/powerproof.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/plan/problemfix.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/mainoffers.h"
@@ -386,8 +387,8 @@ void ActionMenus::openRemedyPlan(const Core::Problem &problem)
     if (problem.remedy == Core::Remedy::RepairSplitBrain)
         return openSplitBrain();
     const OpenCluster *cluster = m_clusters.current();
-    if (const std::optional<VerbKind> verb = verbOf(problem.remedy); verb && cluster)
-        presentPlan(remedyOffer(*verb, problem, cluster->view).planner);
+    if (const auto fix = cluster ? Core::fixOf(problem, *cluster->view.snapshot) : std::nullopt)
+        presentPlan(remedyOffer(*fix, cluster->view).planner);
 }
 
 void ActionMenus::moveGuest(int guest, const Core::NodeName &target)

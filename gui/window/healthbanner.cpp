@@ -119,12 +119,13 @@ void HealthBanner::updateNotice()
         const Core::Problem &problem = m_leading->problem;
         const bool isUrgent = !problem.summary.isEmpty();
         // The button already offers the next step of a job.
-        const bool showsNextStep = (isUrgent || problem.consequence.isEmpty())
+        const bool hidesCause = !problem.cause.isEmpty() && problem.cause != problem.consequence;
+        const bool showsNextStep = ((isUrgent && !hidesCause) || problem.detail().isEmpty())
             && problem.remedy != Core::Remedy::ResumeJob;
         m_notice->show(toneOf(problem.state),
                        Core::rendered(isUrgent ? problem.summary : problem.title),
                        shortenedForBanner(
-                           Core::rendered(showsNextStep ? problem.nextStep : problem.consequence)));
+                           Core::rendered(showsNextStep ? problem.nextStep : problem.detail())));
     } else if (hasReminder) {
         m_notice->show(Tone::Neutral, Core::rendered(m_reminder.headline),
                        Core::rendered(m_reminder.sentence));

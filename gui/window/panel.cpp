@@ -3,6 +3,7 @@
 #include "gui/window/panel.h"
 
 #include "core/incidents/incidentstore.h"
+#include "core/model/health/problemrows.h"
 #include "core/model/health/resourceterms.h"
 #include "core/monitor/bannerproblem.h"
 #include "core/stack/pve/clustertasks.h"
@@ -54,14 +55,14 @@ PanelBadge problemsBadge(const OpenCluster &cluster)
     const bool isChecking = cluster.source->awaitsFirstPoll();
     qsizetype count = 0;
     Tone worst = Tone::Neutral;
-    for (const Core::Problem &problem : cluster.view.health.problems) {
-        if (problem.isAdvice() || problem.acceptance || !problem.explainedBy.isEmpty()
-            || (isChecking && problem.state == Core::VerdictState::Unknown))
+    for (const Core::ProblemRow &row : Core::problemRowsOf(cluster.view.health.problems)) {
+        const Core::VerdictState state = row.lead().state;
+        if (!row.needsAttention() || (isChecking && state == Core::VerdictState::Unknown))
             continue;
         ++count;
-        worst = worse(worst, toneOf(problem.state));
+        worst = worse(worst, toneOf(state));
     }
-    // A cause is as severe as its effects, which are not counted.
+    // A cluster that has gone silent is red, although its problems are only unknown.
     if (const auto banner = Core::bannerProblemOf(cluster.monitor, cluster.source->now()))
         worst = worse(worst, toneOf(banner->problem.state));
     return {countBadge(count).text, worst};

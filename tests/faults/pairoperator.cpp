@@ -3,6 +3,7 @@
 #include "tests/faults/pairoperator.h"
 
 #include "core/model/health/healthassessment.h"
+#include "core/plan/problemfix.h"
 #include "core/stack/jobplans.h"
 
 namespace Faults
@@ -13,32 +14,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The buttons of the window.
-const QMap<Remedy, VerbKind> verbsOfRemedies{{Remedy::AckFence, VerbKind::AckFence},
-                                             {Remedy::LowerVotes, VerbKind::LowerVotes},
-                                             {Remedy::PowerOn, VerbKind::PowerOn},
-                                             {Remedy::PowerOff, VerbKind::PowerOff},
-                                             {Remedy::ResetService, VerbKind::RecoverService},
-                                             {Remedy::EndMaintenance, VerbKind::EndMaintenance},
-                                             {Remedy::StartGuest, VerbKind::StartGuest},
-                                             {Remedy::Unfreeze, VerbKind::ThawService},
-                                             {Remedy::AttachDisk, VerbKind::Attach},
-                                             {Remedy::RestoreVotes, VerbKind::RestoreVotes},
-                                             {Remedy::JoinCluster, VerbKind::JoinCluster},
-                                             {Remedy::StartCluster, VerbKind::ColdStart},
-                                             {Remedy::RestoreNode, VerbKind::RestoreNode},
-                                             {Remedy::StartOlderCopy, VerbKind::EnableService},
-                                             {Remedy::DisableGuest, VerbKind::DisableService},
-                                             {Remedy::Disconnect, VerbKind::Disconnect},
-                                             {Remedy::Demote, VerbKind::Secondary},
-                                             {Remedy::Promote, VerbKind::Primary},
-                                             {Remedy::PauseReplication, VerbKind::PauseReplication},
-                                             {Remedy::DiscardWrites, VerbKind::DiscardWrites},
-                                             {Remedy::Replicate, VerbKind::Replicate},
-                                             {Remedy::ReplaceDisk, VerbKind::ReplaceDisk},
-                                             {Remedy::RestartDaemons, VerbKind::RestartDaemons},
-                                             {Remedy::TakeOver, VerbKind::TakeOverGuest}};
-
 // The guests whose loss the plan names, and has the user confirm by typing.
 QList<int> guestsLostBy(const ActionPlan &plan, const PairSite &site)
 {
@@ -155,18 +130,8 @@ QList<ActionPlan> PairOperator::plansOfRemedy(const Problem &problem)
         return {cluster.completed(planJobResumption(problem.subject, *now)),
                 cluster.completed(planJobAbandonment(problem.subject, *now))};
     }
-    if (problem.remedy == Remedy::None || problem.remedy == Remedy::RepairSplitBrain)
-        return {};
-    if (!verbsOfRemedies.contains(problem.remedy))
-        qFatal("The operator does not know the remedy %s", qPrintable(word(problem.remedy)));
-    const VerbKind kind = verbsOfRemedies.value(problem.remedy);
-    const VerbPlace place = entryOf(kind).place;
-    if (place >= VerbPlace::AnyGuest && place <= VerbPlace::HaGuest)
-        return {cluster.plan({.kind = kind, .vmid = problem.guest})};
-    return {cluster.plan(
-        {.kind = kind,
-         .node = problem.node.isEmpty() ? nodeName(1) : problem.node,
-         .resource = place == VerbPlace::DrbdSide ? problem.resource : ResourceName()})};
+    const std::optional<Verb> fix = fixOf(problem, *cluster.snapshot());
+    return fix ? QList{cluster.plan(*fix)} : QList<ActionPlan>();
 }
 
 bool PairOperator::takeNextStep(Losses losses)

@@ -36,7 +36,7 @@ private slots:
             {.age = [](const EvidenceRef &) { return std::chrono::milliseconds(0); },
              .remembered = {problem}});
         const QString title = rendered(problem.title);
-        QVERIFY(Ctl::problemsText(health.problems).contains(problem.id()));
+        QVERIFY(Ctl::problemsText(health.problems, snapshot).contains(problem.id()));
         QCOMPARE(Ctl::statusText(snapshot, health, Ctl::Verbosity::Normal).contains(title),
                  !problem.isAdvice());
         Watch::MetricSet metrics;

@@ -19,6 +19,7 @@
 #include "core/model/health/fitproblems.h"
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/problemrows.h"
+#include "core/plan/problemfix.h"
 #include "core/session/session.h"
 
 #include <QEventLoop>
@@ -70,11 +71,23 @@ Message problemHeading(const Problem &problem)
     return message(headings.at(size_t(problem.state)), {MessageList{problem.title}});
 }
 
-MessageList problemDetails(const Problem &problem)
+QString fixCommandOf(const Problem &problem, const ClusterSnapshot &snapshot)
 {
-    MessageList lines{problem.consequence};
+    const std::optional<Verb> fix = fixOf(problem, snapshot);
+    return fix ? commandFor(*fix, snapshot) : QString();
+}
+
+MessageList problemDetails(const Problem &problem, const ClusterSnapshot &snapshot)
+{
+    MessageList lines;
+    if (!problem.cause.isEmpty())
+        lines << Message::tr("Cause: %1", {MessageList{problem.cause}});
+    if (problem.consequence != problem.cause)
+        lines << problem.consequence;
     if (!problem.nextStep.isEmpty())
         lines << Message::tr("Next step: %1", {MessageList{problem.nextStep}});
+    if (const QString command = fixCommandOf(problem, snapshot); !command.isEmpty())
+        lines << Message::tr("Command: %1", {command});
     if (problem.since && problem.since->at.isValid())
         lines << (problem.since->orEarlier
                       ? Message::tr("Since at least %1", {shortLocalTimeText(problem.since->at)})
@@ -85,9 +98,9 @@ MessageList problemDetails(const Problem &problem)
     return lines;
 }
 
-MessageList rowDetails(const ProblemRow &row)
+MessageList rowDetails(const ProblemRow &row, const ClusterSnapshot &snapshot)
 {
-    MessageList lines = problemDetails(row.members.first());
+    MessageList lines = problemDetails(row.lead(), snapshot);
     lines << Message::tr("ID: %1", {row.id});
     for (const Problem &member : row.members.size() > 1 ? row.members : Problems())
         lines << Message::tr("Includes: %1 (%2)", {MessageList{member.title}, member.id()});
@@ -105,7 +118,7 @@ void writeProblemRow(JsonWriter &json, const ProblemRow &row)
 {
     json.object({{"id", row.id},
                  {"title", rendered(row.title)},
-                 {"severity", severityWord(row.members.first().state)},
+                 {"severity", severityWord(row.lead().state)},
                  {"problems", listOf(row.members, writeProblemId)},
                  {"explains", listOf(row.effects, writeProblemId)}});
 }
@@ -118,29 +131,56 @@ void writeAcceptance(JsonWriter &json, const Acceptance &acceptance)
                  {"reason", orNull(acceptance.reason)}});
 }
 
+void writeProblem(JsonWriter &json, const Problem &problem, const ClusterSnapshot &snapshot)
+{
+    json.object({{"id", problem.id()},
+                 {"code", problem.code()},
+                 {"subject", orNull(problem.subject)},
+                 {"verdict", orNull(stateKeyword(enumWords<VerdictKind>, problem.verdict))},
+                 {"severity", severityWord(problem.state)},
+                 {"title", rendered(problem.title)},
+                 {"cause", orNull(rendered(problem.cause))},
+                 {"consequence", orNull(rendered(problem.consequence))},
+                 {"nextStep", orNull(rendered(problem.nextStep))},
+                 {"remedy", orNull(stateKeyword(enumWords<Remedy>, problem.remedy))},
+                 {"fix", orNull(fixCommandOf(problem, snapshot))},
+                 {"node", orNull(problem.node)},
+                 {"vmid", problem.guest > 0 ? std::optional(problem.guest) : std::nullopt},
+                 {"evidence", listOf(problem.evidence, writeEvidence)},
+                 {"since", problem.since ? problem.since->at : QDateTime()},
+                 {"orEarlier", problem.since && problem.since->orEarlier},
+                 {"explainedBy", orNull(problem.explainedBy)},
+                 {"accepted", orNull(problem.acceptance, writeAcceptance)}});
+}
+
 // Passes the problems of one poll to `use`, which returns the exit code.
-int withProblems(const ProblemsCall &call, const std::function<int(const Problems &)> &use)
+int withProblems(const ProblemsCall &call,
+                 const std::function<int(const Problems &, const ClusterSnapshot &)> &use)
 {
     exchangeWithWatcher(call.profile); // a failure is reported, and the local acceptances apply
     OneCluster cluster(call.profile, readOnlyWaitLimit, true);
     QEventLoop loop;
     QObject::connect(&cluster, &OneCluster::ready, &loop, &QEventLoop::quit);
     const int interrupted = loop.exec();
-    return interrupted != 0 ? interrupted : use(loadClusterProblems(cluster.session()));
+    if (interrupted != 0)
+        return interrupted;
+    const Problems problems = loadClusterProblems(cluster.session());
+    return use(problems, *cluster.session().monitor().view().snapshot);
 }
 
-int listProblems(const ProblemsCall &call, const Problems &problems)
+int listProblems(const ProblemsCall &call, const Problems &problems,
+                 const ClusterSnapshot &snapshot)
 {
     if (call.json) {
         JsonWriter json;
         json.object({{"format", "problems"},
                      {"cluster", call.profile.name},
                      {"at", QDateTime::currentDateTimeUtc()},
-                     {"problems", listOf(problems, writeProblem)},
+                     {"problems", listOf(problems, problemWriter(snapshot))},
                      {"groups", listOf(problemRowsOf(problems), writeProblemRow)}});
         writeToTerminal(stdout, json.document());
     } else {
-        printToStdout(withClusterName(problemsText(problems), call.cluster));
+        printToStdout(withClusterName(problemsText(problems, snapshot), call.cluster));
     }
     if (firstWith(problems, &Problem::kind, ProblemKind::ClusterUnreachable))
         return CannotReach;
@@ -176,7 +216,7 @@ Problems problemsNamed(const QString &id, const Problems &problems)
     return named;
 }
 
-int acceptProblem(const ProblemsCall &call, const Problems &problems)
+int acceptProblem(const ProblemsCall &call, const Problems &problems, const ClusterSnapshot &)
 {
     QList<Acceptance> decisions;
     for (const Problem &problem : problemsNamed(call.id, problems)) {
@@ -193,7 +233,7 @@ int acceptProblem(const ProblemsCall &call, const Problems &problems)
     return storeAndShare(call, decisions, Message::tr("Problem %1 is accepted.", {call.id}));
 }
 
-int reopenListedProblem(const ProblemsCall &call, const Problems &problems)
+int reopenListedProblem(const ProblemsCall &call, const Problems &problems, const ClusterSnapshot &)
 {
     QList<Acceptance> decisions;
     for (const Problem &problem : problemsNamed(call.id, problems)) {
@@ -263,32 +303,19 @@ Problems loadClusterProblems(Session &session)
     return problems;
 }
 
-void writeProblem(JsonWriter &json, const Problem &problem)
+ProblemWriter problemWriter(const ClusterSnapshot &snapshot)
 {
-    json.object({{"id", problem.id()},
-                 {"code", problem.code()},
-                 {"subject", orNull(problem.subject)},
-                 {"verdict", orNull(stateKeyword(enumWords<VerdictKind>, problem.verdict))},
-                 {"severity", severityWord(problem.state)},
-                 {"title", rendered(problem.title)},
-                 {"consequence", orNull(rendered(problem.consequence))},
-                 {"nextStep", orNull(rendered(problem.nextStep))},
-                 {"remedy", orNull(stateKeyword(enumWords<Remedy>, problem.remedy))},
-                 {"node", orNull(problem.node)},
-                 {"vmid", problem.guest > 0 ? std::optional(problem.guest) : std::nullopt},
-                 {"evidence", listOf(problem.evidence, writeEvidence)},
-                 {"since", problem.since ? problem.since->at : QDateTime()},
-                 {"orEarlier", problem.since && problem.since->orEarlier},
-                 {"explainedBy", orNull(problem.explainedBy)},
-                 {"accepted", orNull(problem.acceptance, writeAcceptance)}});
+    return [&snapshot](JsonWriter &json, const Problem &problem) {
+        writeProblem(json, problem, snapshot);
+    };
 }
 
-QString problemsText(const Problems &problems)
+QString problemsText(const Problems &problems, const ClusterSnapshot &snapshot)
 {
     QStringList paragraphs;
     for (const ProblemRow &row : problemRowsOf(problems)) {
         QString text = rendered(problemHeading(row.lead())).simplified() + u'\n';
-        for (const Message &line : rowDetails(row))
+        for (const Message &line : rowDetails(row, snapshot))
             text += u"    "_s + rendered(line).simplified() + u'\n';
         paragraphs << text;
     }

@@ -4,6 +4,7 @@
 
 #include "core/ctl/output/jsonwriter.h"
 #include "core/ctl/subcommand.h"
+#include "core/model/facts/clustersnapshot.h"
 #include "core/model/health/problem.h"
 
 #include <QStringList>
@@ -20,8 +21,9 @@ Subcommand problemsSubcommand();
 // The problems of a polled cluster, with the acceptances and ages that this computer has stored.
 Core::Problems loadClusterProblems(Core::Session &session);
 // The keys are a public interface, see binomectl-problems(1).
-void writeProblem(JsonWriter &json, const Core::Problem &problem);
-QString problemsText(const Core::Problems &problems);
+using ProblemWriter = std::function<void(JsonWriter &, const Core::Problem &)>;
+ProblemWriter problemWriter(const Core::ClusterSnapshot &snapshot); // which must outlive it
+QString problemsText(const Core::Problems &problems, const Core::ClusterSnapshot &snapshot);
 // "90m", "12h" or "7d", up to ten years; none for anything else.
 std::optional<std::chrono::seconds> parseAcceptanceTime(const QString &text);
 } // namespace Ctl

@@ -185,12 +185,17 @@ QString statusProblemsText(const Problems &problems, Verbosity verbosity)
 {
     const std::optional<Problem> urgent = urgentProblem(problems);
     QList<QStringList> rows;
-    for (const Problem &problem : problems) {
-        if (problem != urgent && !isListedInStatus(problem, verbosity))
+    for (const Problem &listed : problems) {
+        if (listed != urgent && !isListedInStatus(listed, verbosity))
             continue;
+        const Problem problem = listed.explainedBy.isEmpty()
+            ? withEffects(listed, effectsOf(listed, problems))
+            : listed;
         rows << QStringList{problemStateText(problem),
                             rendered(problem.summary.isEmpty() ? problem.title : problem.summary)};
-        if (problem == urgent && !problem.nextStep.isEmpty())
+        if (!problem.cause.isEmpty() && problem.cause != problem.consequence)
+            rows << QStringList{{}, rendered(problem.cause)};
+        if (listed == urgent && !problem.nextStep.isEmpty())
             rows << QStringList{{}, rendered(problem.nextStep)};
     }
     return rows.isEmpty() ? rendered(Message::tr("No open problems")) + u'\n'

@@ -8,6 +8,7 @@
 #include "core/model/facts/pacemakerguests.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/facts/resourceuse.h"
 #include "core/model/health/secondinstance.h"
 
 #include <QSet>
@@ -275,6 +276,21 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     return guest;
 }
 
+void markSuspendedGuests(QList<GuestView> &guests, const ClusterSnapshot &snapshot)
+{
+    for (const NodeFact<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
+        for (const DrbdResource &volume : node.reported.resources) {
+            if (volume.role != Role::Primary || !volume.flags.startsWith(u's'))
+                continue;
+            const QList<int> users = resourceUseOf(snapshot, nameOf(volume), volume.minor).guests;
+            for (GuestView &guest : guests) {
+                if (users.contains(guest.id) && guest.hosts.contains(node.machine.name))
+                    guest.isSuspended = true;
+            }
+        }
+    }
+}
+
 QList<int> guestIdsOf(const ClusterSnapshot &snapshot)
 {
     QSet<int> ids;
@@ -326,6 +342,7 @@ QList<GuestView> guestsOf(const ClusterSnapshot &snapshot)
         return !guest.highlyAvailable && guest.hosts.isEmpty()
             && isQuorumNode(guest.home, snapshot);
     });
+    markSuspendedGuests(guests, snapshot);
     return guests;
 }
 

@@ -31,6 +31,7 @@ struct GuestView {
     bool stopRequested = false;
     // It has a process on two nodes, and the probes that would show a migration are still awaited.
     bool mayRunTwice = false;
+    bool isSuspended = false; // DRBD blocks the reads and writes of one of its disks
     friend bool operator==(const GuestView &, const GuestView &) = default;
 };
 // The guests, sorted by id. Templates cannot run, so they are listed separately.

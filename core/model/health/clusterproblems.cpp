@@ -36,6 +36,60 @@ Message lostQuorumNextStep(const ClusterSnapshot &snapshot, const QDateTime &now
         "The node will resume operation when it reconnects to %1 or the quorum server", {peer});
 }
 
+// Only HA arms the watchdog of Proxmox VE 4 to 9.
+bool keepsGuestsWithoutQuorum(const Machine &node, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *ha = freshFact(node, node.pveHa);
+    return ha && ha->resources.isEmpty() && ha->services.isEmpty()
+        && !kindOf(snapshot).resetsAt(node.name, snapshot);
+}
+
+void describeWaitForAll(Problem &problem, const Machine &peer)
+{
+    const QList<Argument> names{problem.subject, peer.name.text()};
+    problem.cause = Message::tr(
+        "%1 has not seen %2 since it started, so wait_for_all withholds its quorum", names);
+    problem.summary = Message::tr("%1 waits for %2, and starts nothing alone", names);
+    if (isMachineReachable(peer))
+        return;
+    problem.nextStep = Message::tr(
+        "Bring %2 back. If you cannot, make sure that it is off, then force quorum on %1", names);
+    problem.remedy = Remedy::LowerVotes;
+}
+
+Problem lostQuorumProblem(const NodeFact<QuorumState> &node, const ClusterSnapshot &snapshot,
+                          const QDateTime &now)
+{
+    const NodeName &name = node.machine.name;
+    const NodeName peer = peerOf(snapshot, name);
+    const bool peerOff = !peer.isEmpty() && isConfirmedOff(machineOf(snapshot, peer), snapshot);
+    const bool keepsGuests = keepsGuestsWithoutQuorum(node.machine, snapshot);
+    const Message effect = keepsGuests
+        ? Message::tr("its guests keep running, but none can be started or changed")
+        : kindOf(snapshot).words().withoutQuorum;
+    Problem problem{.kind = ProblemKind::QuorumLost,
+                    .subject = name.text(),
+                    .verdict = VerdictKind::Service,
+                    .state = keepsGuests ? VerdictState::Warning : VerdictState::Bad,
+                    .title = Message::tr("Quorum lost on %1", {name.text()}),
+                    .consequence = effect,
+                    .evidence = {node.evidence},
+                    .summary = Message::tr("%1 has no quorum (%2 of %3 votes): %4",
+                                           {name.text(), qint64(node.reported.totalVotes),
+                                            qint64(node.reported.quorum), MessageList{effect}}),
+                    .nextStep = peerOff
+                        ? Message::tr("%1 is powered off. Power it on, or force quorum on %2",
+                                      {peer.text(), name.text()})
+                        : lostQuorumNextStep(snapshot, now, name),
+                    .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
+                    .node = name};
+    const CorosyncQuorum *corosync = freshFact(node.machine, node.machine.corosync);
+    if (corosync && corosync->votes && corosync->votes->flags.contains(u"WaitForAll")
+        && node.reported.totalVotes >= node.reported.quorum && !peer.isEmpty())
+        describeWaitForAll(problem, machineOf(snapshot, peer));
+    return problem;
+}
+
 bool hasLostContact(const Machine &machine)
 {
     const ContactState state = machine.contact.state;
@@ -139,29 +193,8 @@ Problems lostQuorumProblems(const ClusterSnapshot &snapshot, const QDateTime &no
 {
     Problems problems;
     for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
-        if (node.reported.quorate || isRejoining(node.machine, snapshot))
-            continue;
-        const NodeName &name = node.machine.name;
-        const NodeName peer = peerOf(snapshot, name);
-        const bool peerOff = !peer.isEmpty() && isConfirmedOff(machineOf(snapshot, peer), snapshot);
-        const Message &effect = kindOf(snapshot).words().withoutQuorum;
-        problems << Problem{
-            .kind = ProblemKind::QuorumLost,
-            .subject = name.text(),
-            .verdict = VerdictKind::Service,
-            .state = VerdictState::Bad,
-            .title = Message::tr("Quorum lost on %1", {name.text()}),
-            .consequence = effect,
-            .evidence = {node.evidence},
-            .summary = Message::tr("%1 has no quorum (%2 of %3 votes): %4",
-                                   {name.text(), qint64(node.reported.totalVotes),
-                                    qint64(node.reported.quorum), MessageList{effect}}),
-            .nextStep = peerOff
-                ? Message::tr("%1 is powered off. Power it on, or force quorum on %2",
-                              {peer.text(), name.text()})
-                : lostQuorumNextStep(snapshot, now, name),
-            .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
-            .node = name};
+        if (!node.reported.quorate && !isRejoining(node.machine, snapshot))
+            problems << lostQuorumProblem(node, snapshot, now);
     }
     return problems;
 }

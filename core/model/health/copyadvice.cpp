@@ -104,7 +104,7 @@ void explainWait(Problems &problems, const GuestView &guest, const AwaitedCopy &
         const bool isItsDisk = problem.kind == ProblemKind::DiskLost
             && (isGone || awaited.older().isMissing) && problem.subject == awaited.volume.volume;
         if (isItsDisk || (isDown && problem.guest == guest.id)) {
-            problem.consequence = awaitedCopyReason(awaited);
+            problem.cause = problem.consequence = awaitedCopyReason(awaited);
             problem.summary
                 = Message::tr("%1 is stopped: %2", {name, MessageList{problem.consequence}});
             problem.node = awaited.holder;

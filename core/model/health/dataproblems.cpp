@@ -290,8 +290,18 @@ bool isUnknownPoolRelevant(const PoolStatus &status, const Machine &node)
         || (isMachineReachable(node) && !(node.zfsPools.known() && node.zfsReports.known()));
 }
 
-Verdict noReplicationVerdict()
+Verdict noReplicationVerdict(const ClusterSnapshot &snapshot)
 {
+    // The agent of a promotable database sets up that database's own replication.
+    for (const NodeFact<PacemakerStatus> &node : reportsOfFact(snapshot, &Machine::pacemaker)) {
+        if (!node.reported.promotableClones.isEmpty())
+            return {.state = VerdictState::Ok,
+                    .headline = Message::tr("Not checked"),
+                    .reason = Message::tr("no DRBD resource; %1 may replicate its data itself",
+                                          {shortList(node.reported.promotableClones)}),
+                    .evidence = {node.evidence},
+                    .applies = false};
+    }
     return {.state = VerdictState::Ok,
             .headline = Message::tr("No replication"),
             .reason = Message::tr("the cluster has no DRBD resource and no replication job"),
@@ -331,7 +341,7 @@ DataHealth dataHealthOf(const ClusterSnapshot &snapshot, const QList<Replication
     DataHealth health{.problems = drbdProblems(replication, apart, snapshot) + poolProblems(down)
                           + replicaProblems(copies, jobs, downEvidence, snapshot)
                           + poolProblems(nonFatalPools) + failingDiskProblems(snapshot),
-                      .good = noReplicationVerdict()};
+                      .good = noReplicationVerdict(snapshot)};
     addNewerWritesProblems(health.problems, snapshot);
     if (!replication.isEmpty())
         health.good = inSyncVerdict(replication);

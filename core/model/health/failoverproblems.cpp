@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/failoverproblems.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/problemfixes.h"
 #include "core/model/health/verdicts.h"
@@ -52,6 +53,11 @@ QList<RequirementKind> unmetClusterRequirements(const Prediction &prediction)
     return unmet;
 }
 
+Message stepsForRequirement(const Requirement &unmet)
+{
+    return unmet.steps.isEmpty() ? stepsToMeet(unmet.kind) : unmet.steps;
+}
+
 Message stepsToSurvive(const Prediction &prediction)
 {
     if (const QList<RequirementKind> unmet = unmetClusterRequirements(prediction); !unmet.isEmpty())
@@ -60,7 +66,7 @@ Message stepsToSurvive(const Prediction &prediction)
         const Requirement *unmet
             = firstWith(guest.requirements, &Requirement::state, RequirementState::NotMet);
         if (unmet && guest.fate != Fate::Unprotected)
-            return stepsToMeet(unmet->kind);
+            return stepsForRequirement(*unmet);
     }
     return {};
 }
@@ -87,8 +93,24 @@ Problem cannotFailOverProblem(const GuestFate &fate, const GuestView &guest,
                 : Message::tr("%1 would restart with outdated data", {fate.name}),
             .consequence = unmet.text,
             .evidence = unmet.evidence,
-            .nextStep = stepsToMeet(unmet.kind),
+            .nextStep = stepsForRequirement(unmet),
             .guest = guest.id};
+}
+
+void offerMigration(Problem &problem, const QList<int> &toMove, const QList<GuestView> &guests)
+{
+    QStringList names;
+    for (const GuestView &guest : guests) {
+        if (toMove.contains(guest.id))
+            names << shortGuestName(guest.id, guest.name);
+    }
+    if (names.isEmpty())
+        return;
+    problem.remedy = Remedy::Migrate;
+    problem.guest = toMove.first();
+    problem.nextStep
+        = Message::tr("Migrate %1 to the other node, so that only one node writes to this resource",
+                      {shortList(names)});
 }
 
 Problems problemsOfPrediction(const Prediction &prediction, const QList<GuestView> &guests)
@@ -113,6 +135,8 @@ Problems problemsOfPrediction(const Prediction &prediction, const QList<GuestVie
                                             VerdictKind::Failover, wording));
         problems.first().unmet = unmetClusterRequirements(prediction);
         problems.first().nextStep = stepsToSurvive(prediction);
+        if (prediction.failures.value(0).kind == FailureKind::ReplicationLink)
+            offerMigration(problems.first(), cause->guests, guests);
     }
     for (Problem &problem : problems)
         problem.wording = wording;

@@ -15,6 +15,11 @@ bool isInService(const GuestView &guest)
     return !guest.hosts.isEmpty() && !(guest.service && guest.service->nativeState == u"FAILED");
 }
 
+bool isBlockedByDisk(const GuestView &guest)
+{
+    return guest.state == GuestState::IoError || guest.isSuspended;
+}
+
 void GuestOutages::record(const ClusterSnapshot &snapshot, const QDateTime &at)
 {
     record(guestsOf(snapshot), snapshot, at);
@@ -46,14 +51,14 @@ bool GuestOutages::countsAsOutage(const GuestView &guest, const ClusterSnapshot 
         return true;
     if (m_scope != Scope::AllGuests || guest.highlyAvailable)
         return false;
-    return guest.state == GuestState::IoError || m_absent.contains(guest.id)
+    return isBlockedByDisk(guest) || m_absent.contains(guest.id)
         || !isMachineReachable(machineOf(snapshot, m_hosts.value(guest.id)));
 }
 
 void GuestOutages::updateOutage(const GuestView &guest, const ClusterSnapshot &snapshot,
                                 const QDateTime &at)
 {
-    const bool isBlocked = m_scope == Scope::AllGuests && guest.state == GuestState::IoError;
+    const bool isBlocked = m_scope == Scope::AllGuests && isBlockedByDisk(guest);
     if (isInService(guest) && !isBlocked) {
         end(guest, at);
         m_hosts[guest.id] = guest.hosts.first();

@@ -19,6 +19,8 @@ struct GuestOutage {
 
 // Pacemaker lists a resource on its node even after its start has failed.
 bool isInService(const GuestView &guest);
+// The guest has a process, but a disk error has paused it, or DRBD has suspended its I/O.
+bool isBlockedByDisk(const GuestView &guest);
 
 // Tracks when each guest was down. Pass snapshots in chronological order. A guest that was merely
 // not observable does not count.
@@ -27,7 +29,7 @@ class GuestOutages
 public:
     enum class Scope : quint8 {
         GuestsThatShouldRun,
-        AllGuests // also any guest that went down with its node, or that a disk error paused
+        AllGuests // also any guest that went down with its node, or that its disk blocks
     };
     explicit GuestOutages(Scope scope = Scope::GuestsThatShouldRun) : m_scope(scope) { }
 

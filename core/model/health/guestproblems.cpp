@@ -6,9 +6,11 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/facts/resourceuse.h"
 #include "core/model/health/drbd9problems.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/resourceterms.h"
+#include "core/model/health/savedcopies.h"
 #include "core/model/health/secondinstance.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
@@ -122,10 +124,12 @@ Problem haltedGuestProblem(const GuestView &guest)
 }
 
 // A guest outside HA whose state is unknown may have been running, so it counts too.
-bool isMissing(const GuestView &guest)
+// So does one that a repair has stopped.
+bool isMissing(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     const bool intentIsKnown = guest.highlyAvailable || guest.state != GuestState::Unknown;
-    return guest.hosts.isEmpty() && (!intentIsKnown || shouldRun(guest));
+    return guest.hosts.isEmpty()
+        && (!intentIsKnown || shouldRun(guest) || waitsForSavedCopy(guest.id, snapshot));
 }
 
 bool hasFailed(const GuestView &guest)
@@ -144,10 +148,14 @@ Problem stoppedGuestProblem(const GuestView &guest, const ClusterSnapshot &snaps
         guestServiceReason(guest, snapshot));
     problem.nextStep = failed ? Message::tr("Fix the cause, then reset its HA state")
                               : Message::tr("Find the cause in its log, then start it");
-    if (failed)
+    if (waitsForSavedCopy(guest.id, snapshot)) {
+        problem.cause = Message::tr("it stays stopped until its saved copy is restored or dropped");
+        problem.nextStep = Message::tr("Decide on its saved copy, on the Replication page");
+    } else if (failed) {
         problem.remedy = Remedy::ResetService;
-    else if (!guest.highlyAvailable)
+    } else if (!guest.highlyAvailable) {
         problem.remedy = Remedy::StartGuest;
+    }
     return problem;
 }
 
@@ -243,9 +251,10 @@ Problems problemsOfEachGuest(const QList<GuestView> &guests, const ClusterSnapsh
             doubled << runsTwiceProblem(guest);
         else if (isHaltedUnintentionally(guest))
             halted.add(guest, haltedGuestProblem(guest));
-        else if (isMissing(guest) && (guest.state == GuestState::Stopped || hasFailed(guest)))
+        else if (isMissing(guest, snapshot)
+                 && (guest.state == GuestState::Stopped || hasFailed(guest)))
             stopped.add(guest, stoppedGuestProblem(guest, snapshot));
-        else if (isMissing(guest))
+        else if (isMissing(guest, snapshot))
             unknownGuests.add(guest, unknownGuestProblem(guest, snapshot));
         else if (!guest.hosts.isEmpty() && guest.state == GuestState::Unknown)
             unwatched.add(guest, unknownRunStateProblem(guest));
@@ -271,26 +280,51 @@ Message missingGuestListText(const Machine &node)
     return Message::tr("%1 does not report its running guests", {node.name.text()});
 }
 
+Message suspensionText(const NodeName &node, const QList<GuestView> &guests)
+{
+    QStringList frozen;
+    for (const GuestView &guest : guests) {
+        if (guest.isSuspended && guest.hosts.contains(node))
+            frozen << shortGuestName(guest.id, guest.name);
+    }
+    const Message blocks = Message::tr("DRBD blocks all reads and writes on %1", {node.text()});
+    return frozen.isEmpty()
+        ? blocks
+        : Message::tr("%1. Not responding: %2", {MessageList{blocks}, shortList(frozen)});
+}
+
+// With two Primaries, the side without the guest is suspended too, and stops nothing.
+bool isUsedOnlyByPeer(const NodeName &node, const ReplicationView &view,
+                      const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
+{
+    const ResourceUse use = resourceUseOf(snapshot, view.name, view.minor);
+    const auto runsOnPeer = [&](int id) {
+        const GuestView *guest = firstWith(guests, &GuestView::id, id);
+        return guest && !guest->hosts.isEmpty() && !guest->hosts.contains(node);
+    };
+    return use.guestsKnown && !use.guests.isEmpty() && std::ranges::all_of(use.guests, runsOnPeer);
+}
+
 Problems suspendedResourceProblems(const QList<ReplicationView> &replication,
-                                   const ClusterSnapshot &snapshot)
+                                   const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
 {
     Problems problems;
     for (const ReplicationView &view : replication) {
         for (const auto &[node, side] : view.sides.asKeyValueRange()) {
             const Machine &machine = machineOf(snapshot, node);
             if (side.role != Role::Primary || !side.flags.startsWith(u's')
-                || !freshFact(machine, machine.drbd))
+                || !freshFact(machine, machine.drbd)
+                || isUsedOnlyByPeer(node, view, guests, snapshot))
                 continue;
-            problems << Problem{
-                .kind = ProblemKind::IoSuspended,
-                .subject = view.name.text() + u'@' + node.text(),
-                .verdict = VerdictKind::Service,
-                .state = VerdictState::Bad,
-                .title = Message::tr("I/O suspended on %1", {view.name.text()}),
-                .consequence = Message::tr("DRBD blocks all reads and writes on %1", {node.text()}),
-                .evidence = {evidenceOf(machine, side)},
-                .node = node,
-                .resource = view.name};
+            problems << Problem{.kind = ProblemKind::IoSuspended,
+                                .subject = view.name.text() + u'@' + node.text(),
+                                .verdict = VerdictKind::Service,
+                                .state = VerdictState::Bad,
+                                .title = Message::tr("I/O suspended on %1", {view.name.text()}),
+                                .consequence = suspensionText(node, guests),
+                                .evidence = {evidenceOf(machine, side)},
+                                .node = node,
+                                .resource = view.name};
         }
     }
     return problems;
@@ -367,7 +401,7 @@ Problems blockedStorageProblems(const QList<GuestView> &guests,
         problem.evidence = {host.zfsPools.evidence};
         blocked.add(guest, problem);
     }
-    return suspendedResourceProblems(replication, snapshot) + drbdQuorumProblems(snapshot)
+    return suspendedResourceProblems(replication, guests, snapshot) + drbdQuorumProblems(snapshot)
         + blocked.problems();
 }
 

@@ -125,6 +125,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
         + m_otherProblems + context.remembered;
     keepUnconfirmedProblems(problems, context, snapshot);
     addNetworkLosses(problems, m_guests, snapshot);
+    kindOf(snapshot).addCauses(problems, m_guests, snapshot);
     countGuestsOfLostNodes(problems, m_guests, snapshot);
     addResourceDependencies(problems, m_guests, snapshot);
     addDefaultFixes(problems);

@@ -40,6 +40,40 @@ void nameAsDown(Problems &problems, const GuestView &guest, const ClusterSnapsho
                                     {longGuestName(guest.id, guest.name)});
     }
 }
+
+struct GuestsOutOfService {
+    QStringList underHa;
+    QStringList waiting; // outside HA, and last seen running on the lost node
+    QStringList suspended;
+    QStringList neverSeen; // outside HA, on a lost node that this console has never read
+};
+
+Message outOfServiceHeadline(const GuestsOutOfService &out)
+{
+    const Message down
+        = message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) down"), {},
+                  int(out.underHa.size() + out.waiting.size() + out.suspended.size()));
+    if (out.neverSeen.isEmpty())
+        return down;
+    return Message::tr("%1, and possibly %2 more",
+                       {MessageList{down}, qint64(out.neverSeen.size())});
+}
+
+Message othersOutOfServiceText(const GuestsOutOfService &out)
+{
+    Message text;
+    const auto add = [&text](const char *sentence, const QStringList &names) {
+        if (names.isEmpty())
+            return;
+        const Message next = message(sentence, {shortList(names)});
+        text
+            = text.isEmpty() ? next : Message::tr("%1. %2", {MessageList{text}, MessageList{next}});
+    };
+    add(QT_TRANSLATE_NOOP("Core", "Also down, without HA: %1"), out.waiting);
+    add(QT_TRANSLATE_NOOP("Core", "Suspended by DRBD: %1"), out.suspended);
+    add(QT_TRANSLATE_NOOP("Core", "Without HA, and down if they were running: %1"), out.neverSeen);
+    return text;
+}
 } // namespace
 
 bool wasLastSeenOn(const Machine &node, const GuestView &guest)
@@ -92,32 +126,34 @@ void countGuestsOfLostNodes(Problems &problems, const QList<GuestView> &guests,
                             const ClusterSnapshot &snapshot)
 {
     Problem *loss = firstOf(problems, [](const Problem &problem) {
-        return isNodeProblem(problem.kind) && problem.verdict == VerdictKind::Service
-            && !problem.summary.isEmpty();
+        return isNodeProblem(problem.kind) && problem.verdict == VerdictKind::Service;
     });
     if (!loss)
         return;
-    QStringList underHa;
-    QStringList waiting;
+    const Machine &node = machineOf(snapshot, loss->node);
+    GuestsOutOfService out;
     for (const GuestView &guest : guests) {
-        if (guest.highlyAvailable && guest.hosts.isEmpty() && shouldRun(guest))
-            underHa << shortGuestName(guest.id, guest.name);
-        else if (!guest.highlyAvailable && wasLastSeenOn(machineOf(snapshot, loss->node), guest))
-            waiting << shortGuestName(guest.id, guest.name);
-        else
-            continue;
-        nameAsDown(problems, guest, snapshot);
+        const QString name = shortGuestName(guest.id, guest.name);
+        const bool isUnderHa = guest.highlyAvailable && guest.hosts.isEmpty() && shouldRun(guest);
+        if (isUnderHa || (!guest.highlyAvailable && wasLastSeenOn(node, guest))) {
+            (isUnderHa ? out.underHa : out.waiting) << name;
+            nameAsDown(problems, guest, snapshot);
+        } else if (guest.isSuspended) {
+            out.suspended << name;
+        } else if (!guest.highlyAvailable && guest.hosts.isEmpty() && guest.home == node.name
+                   && !node.running.value) {
+            out.neverSeen << name;
+        }
     }
-    if (waiting.isEmpty())
+    const Message others = othersOutOfServiceText(out);
+    if (others.isEmpty())
         return;
-    const Verdict wording{.headline = message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) down"), {},
-                                              int(underHa.size() + waiting.size())),
-                          .reason
-                          = Message::tr("under HA: %1; waiting for %2: %3",
-                                        {shortList(underHa), loss->subject, shortList(waiting)}),
-                          .evidence = loss->evidence};
-    loss->summary = Message::tr("%1. Also down, without HA: %2",
-                                {MessageList{loss->summary}, shortList(waiting)});
+    const Verdict wording{
+        .headline = outOfServiceHeadline(out),
+        .reason = Message::tr("under HA: %1. %2", {shortList(out.underHa), MessageList{others}}),
+        .evidence = loss->evidence};
+    if (!loss->summary.isEmpty())
+        loss->summary = Message::tr("%1. %2", {MessageList{loss->summary}, MessageList{others}});
     loss->wording = wording;
     for (Problem &problem : problems) {
         if (problem.kind == ProblemKind::GuestDown)

@@ -12,6 +12,7 @@
 #include "core/model/health/nodedeparture.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/model/prediction/takeover.h"
 
 #include <algorithm>
 
@@ -59,6 +60,7 @@ private:
     Message expectedRestartText(std::chrono::milliseconds delay) const;
 
     bool cannotFence() const;
+    bool waitsForQuorumToFence() const;
     Problem fencingFailedProblem() const;
     Problem fencing() const;
     std::optional<Problem> watchdogWaitProblem() const;
@@ -145,8 +147,25 @@ Message NodeAssessment::expectedRestartText(std::chrono::milliseconds delay) con
 {
     if (!m_node.contact.since)
         return {};
-    return Message::tr("Restart on %1 expected at about %2",
-                       {m_peer.name.text(), m_node.contact.since->addMSecs(delay.count())});
+    const QList<ReplicationView> copies = replicationOf(m_snapshot);
+    const Takeover takeover(m_snapshot, copies);
+    const MissingGuests down = strandedGuests();
+    const MissingGuests stuck = findMissingGuests([&](const GuestView &guest) {
+        return down.subjects.contains(shortGuestName(guest.id, guest.name))
+            && kindOf(m_snapshot).storage({guest, m_peer.name, false, takeover, m_snapshot}).fate
+            == Fate::StaysDown;
+    });
+    const Message restart
+        = Message::tr("Restart on %1 expected at about %2",
+                      {m_peer.name.text(), m_node.contact.since->addMSecs(delay.count())});
+    if (stuck.count == 0)
+        return restart;
+    const Message staysDown
+        = Message::tr("%1 has no usable copy of %2. Bring %3 back, and keep its disks",
+                      {m_peer.name.text(), stuck.names, m_node.name.text()});
+    return stuck.count == down.count
+        ? staysDown
+        : Message::tr("%1. Other guests: %2", {MessageList{staysDown}, MessageList{restart}});
 }
 
 bool NodeAssessment::cannotFence() const
@@ -154,10 +173,22 @@ bool NodeAssessment::cannotFence() const
     const ClusterKind &kind = kindOf(m_snapshot);
     const Consequence fencing = kind.fencing(m_node.name, false, m_peer.name, m_snapshot);
     // fenced retries silently, whereas Pacemaker reports each attempt that fails.
-    return fencing.state == VerdictState::Warning
-        || (kind.hasFenceDomain() && m_node.bmc.value(Observer(m_peer.name)).error)
-        || hasTimeElapsed(m_node.contact.since.value_or(QDateTime()),
-                          totemTokenTimeout() + longestFencing);
+    if (fencing.state == VerdictState::Warning || !kind.hasFenceDomain())
+        return fencing.state == VerdictState::Warning;
+    // This computer may have lost the node long before the cluster did.
+    QDateTime lostAt = m_node.contact.since.value_or(QDateTime());
+    const FenceDomain *domain = freshFact(m_peer, m_peer.fenceDomain);
+    if (domain && domain->lastDeparture && lostAt.isValid())
+        lostAt = std::max(lostAt, domain->lastDeparture->at.addMSecs(-totemTokenTimeout().count()));
+    return m_node.bmc.value(Observer(m_peer.name)).error
+        || hasTimeElapsed(lostAt, totemTokenTimeout() + longestFencing);
+}
+
+// Pacemaker lists the node as unclean, but does not fence it without quorum.
+bool NodeAssessment::waitsForQuorumToFence() const
+{
+    const PacemakerStatus *status = freshFact(m_peer, m_peer.pacemaker);
+    return status && status->quorate == false && status->options.withoutQuorum != u"ignore";
 }
 
 Problem NodeAssessment::fencingFailedProblem() const
@@ -328,8 +359,14 @@ std::optional<Problem> NodeAssessment::problemReportedByPeer() const
 {
     if (std::optional<Problem> waiting = watchdogWaitProblem())
         return waiting;
-    if (kindOf(m_snapshot).awaitsFencing(m_node.name, m_peer.name, m_snapshot))
-        return cannotFence() ? fencingFailedProblem() : fencing();
+    if (kindOf(m_snapshot).awaitsFencing(m_node.name, m_peer.name, m_snapshot)) {
+        if (!waitsForQuorumToFence())
+            return cannotFence() ? fencingFailedProblem() : fencing();
+        Problem problem = nodeLostProblem();
+        problem.consequence
+            = Message::tr("%1 has no quorum, and so does not fence it", m_names.first(1));
+        return problem;
+    }
     const CommandedState commanded = commandedState(m_node, m_snapshot);
     // A node that is a member long after its shutdown has been powered on by hand.
     const bool isBack = commanded == CommandedState::Off && !hasLeftCluster(m_node, m_snapshot)

@@ -122,7 +122,8 @@ enum class Remedy : quint8 {
     Disconnect, // the resource, on the node; so do the next two
     Demote,
     Promote,
-    TakeOver
+    TakeOver,
+    Migrate // to the other node
 };
 
 template <>
@@ -156,7 +157,8 @@ inline constexpr auto enumWords<Remedy> = std::array{"",
                                                      "disconnect",
                                                      "demote",
                                                      "promote",
-                                                     "take-over"};
+                                                     "take-over",
+                                                     "migrate"};
 
 // A user's decision to accept a problem. It silences the alerts. It changes a verdict only for a
 // guest's unchecked setting and for the count of design risks, through the snapshot.
@@ -208,10 +210,13 @@ struct Problem {
     QStringList needs = {}; // the Pacemaker resources that its subject waits for
     QString formerSubject = {}; // the subject in release 1.0, if that was another one
     std::optional<StatusEntry> statusEntry = {};
+    // The deciding fact, such as an agent's exit reason or a ban. Empty unless it was read.
+    Message cause = {};
 
     QString code() const; // stable: "pool.degraded"
     QString id() const; // "CODE:SUBJECT", or the code alone
     bool hasId(const QString &candidate) const; // also accepts its id of release 1.0
+    const Message &detail() const { return cause.isEmpty() ? consequence : cause; }
     bool isAdvice() const { return state == VerdictState::Ok; }
 
     friend bool operator==(const Problem &, const Problem &) = default;

@@ -145,6 +145,7 @@ constexpr std::array manualFixes{
         QT_TRANSLATE_NOOP(
             "Core",
             "Check that its storage has free space and accepts writes, then resume the guest")},
+    ManualFix{"guest.frozen"_L1, QT_TRANSLATE_NOOP("Core", "Unfreeze it, or end the maintenance")},
     ManualFix{
         "guest.blocked"_L1,
         QT_TRANSLATE_NOOP(

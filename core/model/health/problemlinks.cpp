@@ -87,7 +87,7 @@ bool needsBothNodes(const Problem &problem)
     using enum ProblemKind;
     return isLostFailover(problem)
         || isAnyOf(problem, {ReplicationInterrupted, Diverging, OutOfSync, Replica})
-        || isCheck(problem, {"corosync.link"_L1, "corosync.flapping"_L1});
+        || isCheck(problem, {"corosync.link"_L1, "corosync.flapping"_L1, "pve.moveFailing"_L1});
 }
 
 bool followsFromNodeLoss(const Problem &loss, const Problem &effect)
@@ -120,6 +120,19 @@ bool followsFromPool(const Problem &pool, const Problem &effect)
         && effect.evidence.contains(pool.evidence.value(0));
 }
 
+// The evidence of a guest's failover quotes the DRBD resources that hold its disks.
+bool usesOtherResource(const Problem &effect, const Problem &ofResource)
+{
+    const auto isOfSameProbe = [&ofResource](const EvidenceRef &quoted) {
+        return firstWith(ofResource.evidence, &EvidenceRef::probe, quoted.probe) != nullptr;
+    };
+    const auto isShared
+        = [&ofResource](const EvidenceRef &quoted) { return ofResource.evidence.contains(quoted); };
+    return effect.kind == ProblemKind::GuestCannotFailOver
+        && std::ranges::any_of(effect.evidence, isOfSameProbe)
+        && std::ranges::none_of(effect.evidence, isShared);
+}
+
 bool followsFromGuest(const Problem &cause, const Problem &effect)
 {
     using enum ProblemKind;
@@ -131,8 +144,10 @@ bool followsFromGuest(const Problem &cause, const Problem &effect)
 
 bool followsFromDownLink(const Problem &link, const Problem &effect)
 {
-    return effect.kind == ProblemKind::Replica && isCheck(link, {"corosync.link"_L1})
-        && namesEndOfLink(effect.consequence, link.consequence);
+    const bool usesLink
+        = effect.kind == ProblemKind::Replica || isCheck(effect, {"pve.moveFailing"_L1});
+    return usesLink && isCheck(link, {"corosync.link"_L1})
+        && namesEndOfLink(effect.detail(), link.consequence);
 }
 
 bool followsFromJob(const Problem &job, const Problem &effect)
@@ -184,13 +199,14 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case NodeMaintenance: // Pacemaker stops DRBD on a node in standby
         return isLostFailover(effect) || isAnyOf(effect, {ReplicationInterrupted, DataUnknown});
     case ClusterMaintenance:
+        return isLostFailover(effect);
     case SplitBrain:
     case Diverging:
     case DiskLost:
     case ReplicationInterrupted:
     case Resync:
     case OutOfSync:
-        return isLostFailover(effect);
+        return isLostFailover(effect) && !usesOtherResource(effect, cause);
     case SavedCopy:
         return effect.kind == GuestDown && effect.guest == cause.guest;
     case NewerWrites:

@@ -4,6 +4,7 @@
 
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/health/verdicts.h"
 
 #include <QHash>
 
@@ -100,11 +101,54 @@ Message titleWithSubjects(const SharedCause &cause, const Problems &members)
 }
 } // namespace
 
+Problem withEffects(Problem cause, const Problems &effects)
+{
+    QStringList down;
+    for (const Problem &effect : effects) {
+        if (effect.verdict != VerdictKind::Service && effect.verdict != VerdictKind::Data)
+            continue;
+        if (rank(effect.state) > std::max(rank(cause.state), rank(VerdictState::Unknown)))
+            cause.state = effect.state;
+        if (effect.kind == ProblemKind::GuestDown && effect.guest != cause.guest)
+            down << effect.subject;
+    }
+    // A problem of a node that affects the service counts its guests itself.
+    if (down.isEmpty() || (isNodeProblem(cause.kind) && cause.verdict == VerdictKind::Service))
+        return cause;
+    const Message names = cause.guest > 0 ? Message::tr("Also down: %1", {shortList(down)})
+                                          : Message::tr("Down: %1", {shortList(down)});
+    const auto withNames = [&names](const Message &text) {
+        return text.isEmpty() ? names
+                              : Message::tr("%1. %2", {MessageList{text}, MessageList{names}});
+    };
+    cause.consequence = withNames(cause.consequence);
+    if (!cause.summary.isEmpty())
+        cause.summary = withNames(cause.summary);
+    return cause;
+}
+
+Problems effectsOf(const Problem &cause, const Problems &problems)
+{
+    const QString id = cause.id();
+    Problems effects;
+    for (const Problem &problem : problems) {
+        if (!problem.explainedBy.isEmpty()
+            && (problem.explainedBy == id || rootCauseOf(problem, problems).id() == id))
+            effects << problem;
+    }
+    return effects;
+}
+
 Problem ProblemRow::lead() const
 {
-    Problem first = members.first();
+    Problem first = withEffects(members.first(), effects);
     first.title = title;
     return first;
+}
+
+bool ProblemRow::needsAttention() const
+{
+    return !members.first().isAdvice() && !members.first().acceptance;
 }
 
 QList<ProblemRow> problemRowsOf(const Problems &problems)
@@ -134,6 +178,9 @@ QList<ProblemRow> problemRowsOf(const Problems &problems)
         if (index >= 0 && !rowByProblem.contains(problem.id()))
             rows[index].effects << problem;
     }
+    std::stable_partition(rows.begin(), rows.end(), [](const ProblemRow &row) {
+        return row.lead().state == VerdictState::Bad;
+    });
     return rows;
 }
 } // namespace Core

@@ -13,8 +13,15 @@ struct ProblemRow {
     Problems members; // worst first; never empty
     Problems effects = {}; // the problems that the members explain
 
-    Problem lead() const; // the first member, with the title of the row
+    // The first member as every view shows it: with the title of the row, and with its effects.
+    Problem lead() const;
+    bool needsAttention() const; // it is neither advice nor accepted
 };
+
+// A cause is as severe as what it does to the service and the data, and names the guests that it
+// keeps down.
+Problem withEffects(Problem cause, const Problems &effects);
+Problems effectsOf(const Problem &cause, const Problems &problems); // direct or not
 
 // `problems` is sorted, worst first. Accepted and open problems never share a row.
 QList<ProblemRow> problemRowsOf(const Problems &problems);

@@ -78,6 +78,11 @@ void assessJobState(ReplicationJob &graded, const GuestReplication &job,
     if (copy.failures > 0) {
         graded.state = ReplicaState::Failing;
         graded.detail = failureDetail(graded, copy);
+        const std::optional<std::chrono::seconds> allowed = allowedAge(job.schedule, copy);
+        graded.isRetriedInTime = !job.disabled && allowed && graded.age && *graded.age <= *allowed
+            && std::ranges::all_of(graded.volumes, [](const VolumeReplica &volume) {
+                   return volume.state == VolumeState::Current;
+               });
     } else if (!copy.last) {
         graded.state = ReplicaState::FirstRun;
         graded.detail = copy.running ? Message::tr("the first replication is still running")

@@ -36,6 +36,7 @@ struct ReplicationJob {
     Message detail = {}; // why it is not current; for Unknown, the fact that is missing
     QList<EvidenceRef> evidence = {};
     QList<VolumeReplica> volumes = {};
+    bool isRetriedInTime = false; // a run has failed, but the replica is intact and not yet overdue
 
     bool hasVolume(VolumeState wanted) const;
 };

@@ -63,7 +63,9 @@ bool waitsForResource(const Problem &effect, const Problem &cause)
     if (effect.kind == GuestCannotFailOver && cause.kind == GuestRestarted)
         return !cause.unmet.isEmpty()
             && (isNeeded || effect.guest == cause.guest || cause.needs.contains(effect.subject));
-    if (!isNeeded || cause.needs.contains(effect.subject))
+    // Of resources that need each other, the one with a known cause explains the others.
+    const bool isKnownCause = !cause.cause.isEmpty() && effect.cause.isEmpty();
+    if (!isNeeded || (cause.needs.contains(effect.subject) && !isKnownCause))
         return false;
     if (effect.kind == GuestCannotFailOver)
         return cause.kind == GuestCannotFailOver;

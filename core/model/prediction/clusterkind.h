@@ -146,6 +146,8 @@ public:
     }
     // The problems of the stack's resources other than guests, and a stop of the whole cluster.
     virtual Problems problems(const ClusterSnapshot &) const { return {}; }
+    // Adds the deciding fact that the stack has reported, and the fix that fits it.
+    virtual void addCauses(Problems &, const QList<GuestView> &, const ClusterSnapshot &) const { }
     // The Ok Service verdict, extended to the stack's resources other than guests.
     virtual Verdict okServiceVerdict(const Verdict &ofGuests, const ClusterSnapshot &) const
     {

@@ -5,6 +5,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/drbdfencing.h"
+#include "core/model/health/nodedeparture.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/isolatedvote.h"
 #include "core/model/prediction/timeline.h"
@@ -117,7 +118,8 @@ Consequence NodeLoss::survivorMembershipEntry(const NodeName &lost,
     const Machine &gone = machineOf(m_snapshot, lost);
     const Machine &left = machineOf(m_snapshot, survivingNode);
     const QList<Argument> names{survivingNode.text(), lost.text()};
-    if (isOutsideCluster(left))
+    // On Proxmox VE, a node without pve-cluster keeps its vote but is no member.
+    if (isOutsideCluster(left) || (reportsQuorum(left) && hasLeftCluster(left, m_snapshot)))
         return timelineEntry(
             VerdictState::Warning, "rule 20",
             QT_TRANSLATE_NOOP("Core", "%1 is not in the cluster and cannot start guests"), names,

@@ -85,6 +85,7 @@ struct GuestFate {
     NodeName to = {}; // where it restarts
     // One requirement of each kind if the guest's node is lost; otherwise empty.
     QList<Requirement> requirements = {};
+    Message steps = {}; // see Requirement::steps
     friend bool operator==(const GuestFate &, const GuestFate &) = default;
 };
 

@@ -38,6 +38,27 @@ Writers resourceWritersOf(const QList<GuestView> &guests, const Takeover &takeov
     return writers;
 }
 
+// The guests of one node that write to the resource. The node with fewer of them gives way, and
+// otherwise the node that runs more guests.
+QList<int> guestsToMoveFor(const ResourceName &resource, const QList<GuestView> &guests,
+                           const Takeover &takeover)
+{
+    QMap<NodeName, QList<int>> writers;
+    QMap<NodeName, qsizetype> load;
+    for (const GuestView &guest : guests) {
+        if (guest.hosts.size() != 1)
+            continue;
+        ++load[guest.hosts.first()];
+        if (takeover.resourcesOf(guest.id).value_or(QList<ResourceName>()).contains(resource))
+            writers[guest.hosts.first()] << guest.id;
+    }
+    if (writers.size() < 2)
+        return {};
+    return writers.value(std::ranges::min(writers.keys(), {}, [&](const NodeName &node) {
+        return std::pair(writers.value(node).size(), -load.value(node));
+    }));
+}
+
 bool isPrimaryOnBoth(const ReplicationView &copy)
 {
     return std::ranges::all_of(copy.sides, [](const DrbdResource &side) {
@@ -108,6 +129,9 @@ QList<Consequence> predictReplicationLoss(const QList<GuestView> &guests,
         QT_TRANSLATE_NOOP("Core",
                           "split-brain risk: guests on both nodes write to %1, and only "
                           "one node's writes can be kept"));
+    if (!contested.names.isEmpty())
+        lines.last().guests
+            = guestsToMoveFor(ResourceName(contested.names.first()), guests, takeover);
     if (!diverging.names.isEmpty()) {
         Copies unplaced{writers.unplaced, diverging.evidence};
         unplaced.appendTimelineEntry(

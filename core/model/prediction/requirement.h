@@ -25,6 +25,7 @@ struct Requirement {
     RequirementState state = RequirementState::Unchecked;
     Message text; // for Unchecked, names the missing fact
     QList<EvidenceRef> evidence;
+    Message steps = {}; // how to meet it, if the usual steps for its kind do not fit
     friend bool operator==(const Requirement &, const Requirement &) = default;
 };
 

@@ -25,7 +25,7 @@ Requirement requirementFromCheck(RequirementKind kind, const GuestFate &answer)
         state = RequirementState::Met;
     else if (answer.fate == Fate::Unknown)
         state = RequirementState::Unchecked;
-    return {kind, state, answer.why, answer.evidence};
+    return {kind, state, answer.why, answer.evidence, answer.steps};
 }
 
 GuestFate guestOutcomeFromCheck(const Consequence &answer)

@@ -24,13 +24,20 @@ namespace
 {
 // The worst outcome wins: stale data is irrelevant for a guest that does not start.
 void worsenOutcome(GuestFate &fate, Fate to, const char *rule, const char *why,
-                   const QList<Argument> &arguments = {})
+                   const QList<Argument> &arguments = {}, const Message &steps = {})
 {
     if (to <= fate.fate)
         return;
+    fate.steps = steps;
     fate.fate = to;
     fate.rule = QString::fromLatin1(rule);
     fate.why = message(why, arguments);
+}
+
+Message provideFileSteps()
+{
+    return Message::tr("Copy this file or folder to the other node, or remove it from the guest. "
+                       "A CD image can be ejected");
 }
 
 void worsenOutcome(GuestFate &fate, const Misfit &misfit)
@@ -42,7 +49,8 @@ void worsenOutcome(GuestFate &fate, const Misfit &misfit)
     if (!misfit.evidence.probe.isEmpty())
         addEvidence(fate.evidence, {misfit.evidence});
     worsenOutcome(fate, misfit.effect == FitEffect::PreventsStart ? Fate::StaysDown : Fate::Unknown,
-                  "rule 20", misfit.why.source, misfit.why.args);
+                  "rule 20", misfit.why.source, misfit.why.args,
+                  misfit.aspect == FitAspect::File ? provideFileSteps() : Message());
 }
 
 GuestFate restartOutcome(const GuestView &guest, Message why)
@@ -151,16 +159,18 @@ void Takeover::checkDrbdReplica(GuestFate &fate, const ReplicationView &copy, co
                              QT_TRANSLATE_NOOP("Core", "%2 has not reported the state of %1"),
                              {name, to.text()});
     fate.evidence << evidenceOf(machine, *side);
+    const Message steps = Message::tr("Bring the copy of %1 on %2 up to date", {name, to.text()});
     if (side->disk != DiskState::UpToDate)
         return worsenOutcome(
             fate, Fate::StaysDown, "rule 8",
             QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: no guest can start from it"),
-            {name, word(side->disk), to.text()});
+            {name, word(side->disk), to.text()}, steps);
     if (side->role != Role::Primary && !becomesPrimary(m_snapshot, to, side->name))
         return worsenOutcome(
             fate, Fate::StaysDown, "rule 20",
             QT_TRANSLATE_NOOP("Core", "%1 is %2 on %3: no guest can start from it"),
-            {name, word(side->role), to.text()});
+            {name, word(side->role), to.text()},
+            Message::tr("Make %1 Primary on %2", {name, to.text()}));
     worsenOutcome(fate, drbdQuorumObstacle(machine, *side, m_snapshot));
     if (copy.copies.isNewerOn(to) && !apart)
         return;
@@ -170,19 +180,20 @@ void Takeover::checkDrbdReplica(GuestFate &fate, const ReplicationView &copy, co
             fate, Fate::StaysDown, "rule 13",
             QT_TRANSLATE_NOOP(
                 "Core", "DRBD's constraint prevents a start on the outdated copy of %1 on %2"),
-            {name, to.text()});
+            {name, to.text()}, steps);
     const DrbdConnection connection = connectionOf(*side);
     const QDateTime since = m_apartSince.value(copy.name);
     if (!isConnected(connection) && since.isValid())
         return worsenOutcome(
             fate, Fate::RestartsOnOldData, "rule 13",
             QT_TRANSLATE_NOOP("Core", "restart on %1 with data from %2"),
-            {to.text(), since.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm"))});
+            {to.text(), since.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm"))}, steps);
     const bool differs = connection == DrbdConnection::Connected
         && side->counters.outOfSync.value_or(Bytes()).value > 0;
     if (apart || differs || !isConnected(connection))
         worsenOutcome(fate, Fate::RestartsOnOldData, "rule 13",
-                      QT_TRANSLATE_NOOP("Core", "restart on %1 with older data"), {to.text()});
+                      QT_TRANSLATE_NOOP("Core", "restart on %1 with older data"), {to.text()},
+                      steps);
 }
 
 bool Takeover::isReplicatedTo(int guest, const NodeName &to) const
@@ -197,6 +208,7 @@ void Takeover::checkReplicaJob(GuestFate &fate, const NodeName &to) const
         = assessReplicationJob(*replicationJobTo(fate.id, to, *m_files), m_snapshot);
     fate.evidence << job.evidence;
     const QList<Argument> arguments{to.text(), MessageList{job.detail}};
+    const Message steps = Message::tr("Repair its replication job, then replicate it");
     // A volume can have a replica although the source has no record of a run.
     const bool hasAllVolumes = !job.volumes.isEmpty()
         && std::ranges::all_of(
@@ -211,10 +223,11 @@ void Takeover::checkReplicaJob(GuestFate &fate, const NodeName &to) const
     else if (!job.hasReplica && !hasAllVolumes)
         worsenOutcome(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "%1 has no replica of the guest's disks: %2"),
-                      arguments);
-    else if (job.state != ReplicaState::Current)
+                      arguments, steps);
+    else if (job.state != ReplicaState::Current && !job.isRetriedInTime)
         worsenOutcome(fate, Fate::RestartsOnOldData, "rule 13",
-                      QT_TRANSLATE_NOOP("Core", "restart on %1 with old data: %2"), arguments);
+                      QT_TRANSLATE_NOOP("Core", "restart on %1 with old data: %2"), arguments,
+                      steps);
     else if (fate.fate == Fate::Restarts)
         fate.why = Message::tr("restart on %1 with data from the last replication", {to.text()});
 }
@@ -253,7 +266,8 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
         return worsenOutcome(
             fate, Fate::StaysDown, "rule 20",
             QT_TRANSLATE_NOOP("Core", "drive %1 is on local storage: %2"),
-            {disk.slot, disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume});
+            {disk.slot, disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume},
+            disk.volume.endsWith(u".iso") ? provideFileSteps() : Message());
     if (!storage.volumeGroup.isEmpty() && !isGroupOnAllNodes(storage.volumeGroup, m_snapshot))
         worsenOutcome(
             fate, Fate::Unknown, "rule 20",

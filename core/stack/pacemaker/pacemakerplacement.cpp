@@ -173,10 +173,17 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
     }
     QList<NodeName> hosts = hostsAfter(name, *scenario.simulation);
     hosts.removeAll(peerOf(snapshot, to)); // an unmanaged resource stays recorded on the lost node
-    if (hosts.isEmpty())
-        return placementOutcome(Fate::StaysDown,
-                                notStartedReason(name, to, *scenario.now, snapshot), scenario);
-    return placementOutcome(Fate::Restarts, {}, scenario);
+    if (!hosts.isEmpty())
+        return placementOutcome(Fate::Restarts, {}, scenario);
+    GuestFate fate = placementOutcome(
+        Fate::StaysDown, notStartedReason(name, to, *scenario.now, snapshot), scenario);
+    if (placementObstacleOn(to, name, *scenario.now, snapshot).isEmpty())
+        fate.steps = scenario.now->promotableClones.contains(name)
+            ? Message::tr("Its agent sets the promotion score. Run “crm_mon -1A” to read it, then "
+                          "repair the replication to %1",
+                          {to.text()})
+            : Message::tr("Run “crm_simulate -sL” to see which score keeps it off %1", {to.text()});
+    return fate;
 }
 
 std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeName &survivor,

@@ -9,6 +9,7 @@
 #include "core/parse/pacemakersimulation.h"
 #include "core/stack/corosync/corosyncprobes.h"
 #include "core/stack/corosync/corosyncstack.h"
+#include "core/stack/pacemaker/pacemakercauses.h"
 #include "core/stack/pacemaker/pacemakereffects.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
 #include "core/stack/pacemaker/pacemakerplacement.h"
@@ -95,6 +96,8 @@ public:
         return status && isCleanlyOffline(node, memberAt, *status);
     }
     Problems problems(const ClusterSnapshot &snapshot) const override;
+    void addCauses(Problems &problems, const QList<GuestView> &,
+                   const ClusterSnapshot &snapshot) const override;
     Verdict okServiceVerdict(const Verdict &ofGuests,
                              const ClusterSnapshot &snapshot) const override;
     std::optional<QList<FailureCount>>
@@ -269,6 +272,14 @@ Problems PacemakerStack::problems(const ClusterSnapshot &snapshot) const
     EvidenceRef evidence;
     const PacemakerStatus *status = authoritativeStatus(snapshot, evidence);
     return status ? resourceProblems(*status, evidence) : Problems();
+}
+
+void PacemakerStack::addCauses(Problems &problems, const QList<GuestView> &,
+                               const ClusterSnapshot &snapshot) const
+{
+    EvidenceRef evidence;
+    if (const PacemakerStatus *status = authoritativeStatus(snapshot, evidence))
+        addPacemakerCauses(problems, *status);
 }
 
 Verdict PacemakerStack::okServiceVerdict(const Verdict &ofGuests,

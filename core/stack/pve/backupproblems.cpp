@@ -167,8 +167,10 @@ Problems backupProblems(const ClusterSnapshot &snapshot)
             return unreadBackupLogProblems(node);
         logs << node.pveBackups.evidence;
     }
-    const std::vector<NodeFact<PveBackupJobs>> configs
-        = reportsOfFact(snapshot, &Machine::pveBackupJobs);
+    std::vector<NodeFact<PveBackupJobs>> configs = reportsOfFact(snapshot, &Machine::pveBackupJobs);
+    // A node whose /etc/pve is not mounted finds no job.
+    while (!configs.empty() && configs.back().machine.members.error)
+        configs.pop_back();
     const QList<ScheduledBackup> scheduled = configs.empty()
         ? QList<ScheduledBackup>()
         : scheduledBackups(configs.back().reported, snapshot);

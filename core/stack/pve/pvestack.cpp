@@ -15,6 +15,7 @@
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/joinhold.h"
+#include "core/stack/pve/pvecauses.h"
 #include "core/stack/pve/pveeffects.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/pveprobes.h"
@@ -151,7 +152,12 @@ public:
     Problems problems(const ClusterSnapshot &snapshot) const override
     {
         return unfinishedStopProblems(snapshot) + quorumNodeProblems(snapshot)
-            + backupProblems(snapshot);
+            + backupProblems(snapshot) + failingMoveProblems(snapshot);
+    }
+    void addCauses(Problems &problems, const QList<GuestView> &guests,
+                   const ClusterSnapshot &snapshot) const override
+    {
+        addPveCauses(problems, guests, snapshot);
     }
     Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override
     {

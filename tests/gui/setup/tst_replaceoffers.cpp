@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/plan/problemfix.h"
 #include "core/setup/replace/noderecordfiles.h"
 #include "gui/actions/mainoffers.h"
 #include "gui/replication/replicationpanel.h"
@@ -148,8 +149,8 @@ private slots:
                     = {Core::ContactState::Lost,
                        QDateTime::fromSecsSinceEpoch(id == last ? 1060 : 1000),
                        {}};
-            QCOMPARE(remedySubject({.remedy = Core::Remedy::StartCluster}, snapshot).id,
-                     SampleCluster::node(last).text());
+            const auto fix = Core::fixOf({.remedy = Core::Remedy::StartCluster}, snapshot);
+            QCOMPARE(fix.value_or(Core::Verb()).node, SampleCluster::node(last));
         }
     }
 

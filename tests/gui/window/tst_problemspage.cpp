@@ -47,7 +47,10 @@ struct ProblemsDesk {
         window.showPanel(u"diagnosis"_s);
     }
     QPushButton &button(const QString &name) const { return *page.findChild<QPushButton *>(name); }
-    QString details() const { return page.findChild<QLabel *>(u"problemText"_s)->text(); }
+    QString details(const QString &part = u"problemText"_s) const
+    {
+        return page.findChild<QLabel *>(part)->text();
+    }
     bool selectProblem(const QString &id) const
     {
         page.refresh();
@@ -90,7 +93,7 @@ private slots:
         const ProblemsDesk desk(SampleCluster::provenSplit());
         QCOMPARE(desk.page.list().topLevelItem(0)->text(ProblemList::Description), u"Now"_s);
         QCOMPARE(desk.page.list().selectedId(), splitBrainId);
-        QVERIFY2(desk.details().contains(u"Next step: "_s), qPrintable(desk.details()));
+        QVERIFY(!desk.details(u"problemFix"_s).isEmpty());
         const QSignalSpy remedies(&desk.page, &ProblemsPage::remedyRequested);
         QCOMPARE(desk.button(u"fixProblem"_s).text(), u"Repair…"_s);
         desk.button(u"fixProblem"_s).click();
@@ -154,8 +157,7 @@ private slots:
         desk.source.monitor().setSetupProblems({Core::makeProblem(u"C21"_s, u"r1"_s, {})});
         QVERIFY(desk.selectProblem(u"C21:r1"_s));
         QVERIFY(desk.button(u"fixProblem"_s).isHidden());
-        QVERIFY2(desk.details().contains(u"Next step: Set “protocol C”"),
-                 qPrintable(desk.details()));
+        QVERIFY(desk.details(u"problemFix"_s).startsWith(u"Set “protocol C”"));
     }
 
     void aConfigurationWarningSelectsItsFindingInTheEditor()
@@ -186,7 +188,7 @@ private slots:
         connect(&desk.page, &ProblemsPage::remedyRequested, this,
                 [&requested](const Core::Problem &problem) { requested << problem.remedy; });
         QVERIFY(desk.selectProblem(u"job.unfinished:drill"_s));
-        QVERIFY(desk.details().contains(u"binomectl jobs pve-ha resume drill"));
+        QVERIFY(desk.details(u"problemFix"_s).contains(u"binomectl jobs pve-ha resume drill"));
         desk.button(u"fixProblem"_s).click();
         desk.button(u"abandonJob"_s).click();
         QCOMPARE(requested, (QList{Core::Remedy::ResumeJob, Core::Remedy::AbandonJob}));
@@ -259,7 +261,7 @@ private slots:
         desk.source.monitor().setSetupProblems(
             {Core::makeProblem(u"C23"_s, u"r8"_s, {}), Core::makeProblem(u"C23"_s, u"r9"_s, {})});
         desk.selectProblem(u"C23:r9"_s);
-        QVERIFY2(desk.details().contains(u"cause:boot-wait"), qPrintable(desk.details()));
+        QVERIFY(desk.details(u"problemIds"_s).contains(u"cause:boot-wait"));
         desk.button(u"acceptProblem"_s).click();
         auto *dialog = desk.page.findChild<AcceptDialog *>();
         dialog->findChild<QLineEdit *>()->setText(u"we have consoles"_s);

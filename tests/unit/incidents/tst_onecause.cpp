@@ -186,7 +186,7 @@ private slots:
         before.machines[Sample::node(1)].running.value->ids << 300 << 301;
         const Verdict service = healthOf(Sample::withLostNode(1, 0, before)).service;
         QCOMPARE(logText(service.headline), u"4 guests down"_s);
-        QVERIFY(logText(service.reason).contains(u"waiting for node1: 300, 301"));
+        QVERIFY(logText(service.reason).contains(u"without HA: 300, 301"));
     }
 
     void aGuestThatServiceCountsAsDownIsNotListedAsUnknown()

@@ -156,7 +156,7 @@ void TstProxmoxVe::guestsOnLocalDisksRestartFromTheirReplica()
     pair.copies = R"({"101":{"local/pve1":{"last_sync":1797809000,"fail_count":0}}})";
     QCOMPARE(fateOf(pve2, 1), Fate::Restarts);
     QCOMPARE(healthOf(pair.snapshot()).data.state, VerdictState::Ok);
-    pair.copies = R"({"101":{"local/pve1":{"last_sync":1797809000,"fail_count":3,"error":"x"}}})";
+    pair.copies = R"({"101":{"local/pve1":{"last_sync":1797800000,"fail_count":3,"error":"x"}}})";
     QCOMPARE(fateOf(pve2, 1), Fate::RestartsOnOldData);
     QCOMPARE(healthOf(pair.snapshot()).data.state, VerdictState::Warning);
 }
