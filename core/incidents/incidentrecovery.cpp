@@ -25,9 +25,27 @@ constexpr auto slowestProbeAnswersWithin = 60s;
 constexpr auto guestIsEnabledAgainWithin = 60s;
 constexpr auto longestToken = 90s; // a dead node can stay listed as a member this long
 
-bool hasReplicationRecovered(const ClusterView &view)
+// A cluster that stops takes its DRBD resources down, which does not repair their link.
+bool isAnyResourceDown(const QStringList &names, const ClusterView &view)
+{
+    const auto isUp = [&view](const DrbdResourceConfig &resource) {
+        return std::ranges::any_of(view.replication, [&resource](const ReplicationView &volume) {
+            return volume.name.text().section(u'/', 0, 0) == resource.name.text();
+        });
+    };
+    for (const NodeFact<DrbdConfig> &node : reportsOfFact(*view.snapshot, &Machine::drbdConfig)) {
+        for (const DrbdResourceConfig &resource : node.reported.resources) {
+            if (names.contains(resource.name.text()) && !isUp(resource))
+                return true;
+        }
+    }
+    return false;
+}
+
+bool hasReplicationRecovered(const IncidentRecord &record, const ClusterView &view)
 {
     return view.apart.isEmpty() && !firstOf(view.replication, hasLostDisk)
+        && !isAnyResourceDown(record.subject.split(u", "_s), view)
         && !reportsOfFact(*view.snapshot, &Machine::drbd).empty()
         && (view.replication.isEmpty() || haveAllNodesJoined(*view.snapshot));
 }
@@ -44,7 +62,11 @@ bool hasGuestRecovered(const IncidentRecord &record, const ClusterView &view)
                    const Machine &node = machineOf(*view.snapshot, name);
                    return isMachineReachable(node) || isConfirmedOff(node, *view.snapshot);
                });
-    return guest->state == GuestState::Running
+    const auto isStoppedByUser = [guest](const Problem &problem) {
+        return problem.kind == ProblemKind::GuestDown && problem.guest == guest->id
+            && problem.isAdvice();
+    };
+    return guest->state == GuestState::Running || firstOf(view.health.problems, isStoppedByUser)
         || (guest->state == GuestState::Stopped && ha && ha->managerResponds && !shouldRun(*guest));
 }
 
@@ -111,7 +133,7 @@ bool hasRecovered(const IncidentRecord &record, const ClusterView &view)
         return countNodesByServerVote(snapshot, true) > 0
             || (snapshot.configuration && !expectsQuorumServer(snapshot));
     case IncidentFamily::Replication:
-        return hasReplicationRecovered(view);
+        return hasReplicationRecovered(record, view);
     case IncidentFamily::Guest:
     case IncidentFamily::GuestRunsTwice:
         return hasGuestRecovered(record, view);
@@ -155,6 +177,17 @@ bool isRepairPending(const ClusterView &view)
             || problem.kind == ProblemKind::SavedCopy;
         return isRepairProblem && !problem.acceptance;
     });
+}
+
+bool isCatchingUp(const IncidentRecord &record, const ClusterView &view)
+{
+    const IncidentFamily family = familyOf(record.type);
+    const auto isProgressing = [](const Problem &problem) {
+        return problem.kind == ProblemKind::Resync && problem.isPassing;
+    };
+    return !record.planned
+        && (family == IncidentFamily::Membership || family == IncidentFamily::Replication)
+        && std::ranges::any_of(view.health.problems, isProgressing);
 }
 
 bool isClusterResuming(const IncidentRecord &record, const QSet<QString> &down,

@@ -31,4 +31,6 @@ bool isClusterResuming(const IncidentRecord &record, const QSet<QString> &down,
 
 // A repair is unfinished, or a saved copy awaits a decision.
 bool isRepairPending(const ClusterView &view);
+// The resync that follows the incident still runs. One that stalls has its own incident.
+bool isCatchingUp(const IncidentRecord &record, const ClusterView &view);
 } // namespace Core

@@ -309,6 +309,10 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
         return;
     }
     m_state = State::WaitingForGuests;
+    if (isCatchingUp(m_record, moment.view)) {
+        m_recoveredAt = moment.now;
+        return;
+    }
     if (m_aftermathSeenAt == moment.now
         || (std::max(m_aftermathSeenAt, m_observedAt).secsTo(moment.now) < volumesAreListedWithin
             && awaitsFateOfNewerWrites(m_record, *moment.view.snapshot)))

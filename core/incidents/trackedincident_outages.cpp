@@ -53,6 +53,12 @@ bool TrackedIncident::isCauseOf(const GuestOutage &outage, const TrackedMoment &
     if (!m_record.planned && m_plannedBy == 0 && outage.from > m_openedAt
         && isPlannedOutage(outage, moment))
         return false;
+    // DRBD suspends the survivor's guests until the lost node is fenced or banned.
+    const GuestView *guest = guestOf(moment.view, outage.guest);
+    const IncidentFamily family = familyOf(m_record.type);
+    if (guest && guest->isSuspended && !outage.until.isValid()
+        && (family == IncidentFamily::Membership || family == IncidentFamily::Replication))
+        return true;
     return m_affectedNodes.contains(outage.host.text())
         && outage.from.secsTo(m_record.from) <= outageLeadTime;
 }
@@ -73,7 +79,9 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
     if (m_record.type == IncidentType::GuestFailure && outage.guest == m_guest && !m_record.planned
         && hasFailedUnnoticed(m_guest, moment.view))
         added.fromBasis = TimeBasis::Inferred;
-    const Prediction *prediction = familyOf(m_record.type) == IncidentFamily::Membership
+    const GuestView *current = guestOf(moment.view, outage.guest);
+    const bool restarts = !current || !current->isSuspended;
+    const Prediction *prediction = restarts && familyOf(m_record.type) == IncidentFamily::Membership
         ? predictionForLossOf(m_predictions, outage.host)
         : nullptr;
     const GuestFate *fate
@@ -88,7 +96,7 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
         m_record.dataLossDetail
             = Message::tr("%1: %2", {guestTitle(m_record, added.guest), MessageList{fate->why}});
     }
-    if (!fate || (fate->fate != Fate::Restarts && fate->fate != Fate::Unprotected))
+    if (restarts && (!fate || (fate->fate != Fate::Restarts && fate->fate != Fate::Unprotected)))
         m_restartsWithCurrentData = false;
     if (!added.until.isValid()) {
         m_down << added.guest;
@@ -119,7 +127,7 @@ void TrackedIncident::closeOutages(const TrackedMoment &moment)
         const GuestView *guest = guestWithName(moment.view, name);
         if (guest) // its name may have been unknown while its node was down
             noteGuestName(m_record, guest->id, guest->name);
-        const bool runs = guest && isInService(*guest) && guest->state != GuestState::IoError;
+        const bool runs = guest && isInService(*guest) && !isBlockedByDisk(*guest);
         const bool isDeleted = !guest && ha && ha->managerResponds;
         const bool isDisabled = guest && guest->highlyAvailable && !shouldRun(*guest)
             && !m_repair.affectsGuest(guest->id);

@@ -103,6 +103,14 @@ Message causeLine(const IncidentRecord &record)
     return Message::tr("Likely cause: %1", cause);
 }
 
+Message markedIfEstimated(const IncidentOutage &outage, const IncidentRecord &record)
+{
+    const bool isEstimate = outage.fromBasis == TimeBasis::Inferred
+        || (outage.until.isValid() && outage.untilBasis == TimeBasis::Inferred);
+    const Message line = outageLine(outage, record);
+    return isEstimate ? Message::tr("%1 (estimate)", {MessageList{line}}) : line;
+}
+
 // Guests with an outage have their own line.
 QStringList otherGuestsOf(const IncidentRecord &record)
 {
@@ -136,7 +144,7 @@ MessageList alertLines(const IncidentRecord &record)
                              "the last replication",
                              {guestTitles(record, guests)});
     for (const IncidentOutage &outage : openOutagesFirst(record.outages).mid(0, maxGuestLines))
-        lines << outageLine(outage, record);
+        lines << markedIfEstimated(outage, record);
     if (const qsizetype more = record.outages.size() - maxGuestLines; more > 0)
         lines << Message::tr("Other outages: %1", {qint64(more)});
     lines << Message::tr("Incident: %1", {record.id});

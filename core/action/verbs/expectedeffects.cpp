@@ -144,6 +144,15 @@ ExpectedEffects settlingEffects(const ActionPlan &plan)
                                            u"io.suspended service.unknown guest.unknown "
                                            "corosync.thirdvote pve.services"_s.split(u' '),
                                   .limit = clusterSettlesWithin};
+        // These jobs verify the replication, so a later interruption is a new fault.
+        if (plan.verb
+            && (plan.verb->kind == VerbKind::ColdStart
+                || plan.verb->kind == VerbKind::RestoreNode)) {
+            effects.last().codes.removeOne(u"replication.interrupted"_s);
+            effects << ExpectedEffect{.codes = {u"replication.interrupted"_s},
+                                      .end = EffectEnd::WithAction,
+                                      .limit = clusterSettlesWithin};
+        }
     }
     if (std::ranges::any_of(plan.changes.nodes, takesNodeDown)
         || plan.job.kind == JobKind::Update) {
