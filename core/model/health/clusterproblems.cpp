@@ -36,12 +36,13 @@ Message lostQuorumNextStep(const ClusterSnapshot &snapshot, const QDateTime &now
         "The node will resume operation when it reconnects to %1 or the quorum server", {peer});
 }
 
-// Only HA arms the watchdog of Proxmox VE 4 to 9.
+// With watchdog fencing, only a guest under HA arms the watchdog.
 bool keepsGuestsWithoutQuorum(const Machine &node, const ClusterSnapshot &snapshot)
 {
-    const PveHaStatus *ha = freshFact(node, node.pveHa);
-    return ha && ha->resources.isEmpty() && ha->services.isEmpty()
-        && !kindOf(snapshot).resetsAt(node.name, snapshot);
+    const ClusterKind &kind = kindOf(snapshot);
+    const HaStatus *ha = freshFact(node, node.ha);
+    return !kind.fencesByBmc() && ha && ha->requests.isEmpty() && ha->services.isEmpty()
+        && !kind.resetsAt(node.name, snapshot);
 }
 
 void describeWaitForAll(Problem &problem, const Machine &peer)
