@@ -121,8 +121,12 @@ void Life::runRoutine(const Routine &routine, bool withFault)
         const Verb &verb = routine.verbs.at(i);
         const auto hasTakenEffect = m_cluster.effectTest();
         const bool isDone = runVerb(verb, faultAt == 2 * i);
-        // After a failed action, only an earlier result or a disabled service is still intended.
-        if (!isDone && i == 0 && verb.kind != VerbKind::DisableService)
+        // After a failed action, only an earlier result or a guest that it stopped is still
+        // intended.
+        const bool stopsGuest
+            = verb.kind == VerbKind::ShutdownGuest || verb.kind == VerbKind::StopGuest;
+        if (!isDone && i == 0 && verb.kind != VerbKind::DisableService
+            && !(stopsGuest && hasTakenEffect(verb)))
             m_judge.intended.clear();
         if (!isDone && verb.kind == VerbKind::StopBoth)
             m_hasStoppedAsAsked = std::bind_front(hasTakenEffect, verb);

@@ -23,6 +23,7 @@ namespace
 {
 constexpr int failedMovesThatRepeat = 3;
 constexpr qint64 moveIsRetriedWithin = 300; // seconds
+constexpr qint64 temporaryStopLasts = 86'400; // seconds
 
 bool isAboutStoppedGuest(const Problem &problem)
 {
@@ -55,8 +56,22 @@ bool hasBootedSince(const QDateTime &time, const Machine &node, const PveTasks &
         || (uptime && clock && time.secsTo(clock->readAt) > uptime->up.count());
 }
 
-// Null unless a user has shut the guest down, and nothing is meant to start it again. Binôme also
-// shuts guests down, for a maintenance or a job, and those count as an outage.
+// Binôme also shuts guests down, for a maintenance or a job, and those count as an outage.
+bool mayBeTemporary(const PveTask &stop, const Machine &node, const ClusterSnapshot &snapshot)
+{
+    const PveBackupJobs *clock = freshFact(node, node.pveBackupJobs);
+    if (clock && stop.ended.secsTo(clock->readAt) > temporaryStopLasts)
+        return false;
+    const auto stopsGuests = [](const Job &job) {
+        return job.intent.kind == JobKind::Update || job.intent.kind == JobKind::ClusterStop
+            || job.intent.kind == JobKind::PowerFailure;
+    };
+    const ClusterKind &kind = kindOf(snapshot);
+    return kind.isInMaintenance(node.name, snapshot) || kind.unfinishedStopEvidence(node)
+        || std::ranges::any_of(jobsOf(snapshot), stopsGuests);
+}
+
+// Null unless a user has shut the guest down, and nothing is meant to start it again.
 const PveTask *finalShutdownOf(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     const Machine &node = machineOf(snapshot, guest.home);
@@ -69,10 +84,7 @@ const PveTask *finalShutdownOf(const GuestView &guest, const ClusterSnapshot &sn
     if (!last || !isStopTask(*last) || last->state != PveTaskState::Succeeded
         || isPartOfLongerTask(*last, *tasks) || hasBootedSince(last->ended, node, *tasks))
         return nullptr;
-    const ClusterKind &kind = kindOf(snapshot);
-    const bool isTemporary = kind.isInMaintenance(node.name, snapshot)
-        || kind.unfinishedStopEvidence(node) || !jobsOf(snapshot).isEmpty();
-    return isTemporary ? nullptr : last;
+    return mayBeTemporary(*last, node, snapshot) ? nullptr : last;
 }
 
 void describeShutdown(Problem &problem, const PveTask &shutdown)
