@@ -24,7 +24,7 @@ private slots:
         };
         const CtlRun untrusted = run(u"bmc"_s, {u"show"_s});
         QCOMPARE(untrusted.exit, 77);
-        static const QRegularExpression hint(u"node2 trust (SHA256:\\S+)"_s);
+        static const QRegularExpression hint(u"trust node2 (SHA256:\\S+)"_s);
         const QString fingerprint = hint.match(QString::fromUtf8(untrusted.err)).captured(1);
         ENDED(run(u"bmc"_s, {u"trust"_s, fingerprint}), 0);
 
