@@ -243,6 +243,12 @@ std::optional<Verdict> EndStatePredictor::service(const EndState &end, const Ver
             && !firstWith(m_guests, &GuestView::id, it.key()))
             return Verdict{VerdictState::Bad, Message::tr("Stopped on every node: %1", {it->name})};
     }
+    // Their services are disabled, but they count until their saved copies are restored or dropped.
+    if (const auto waiting
+        = std::ranges::count(m_changes.guests, StoppedUntil::CopyDecision, &GuestChange::until))
+        return Verdict{
+            VerdictState::Bad,
+            message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running"), {}, int(waiting))};
     if (hasUnpredictedGuest(end))
         return std::nullopt;
     if (m_changes.guests.isEmpty())

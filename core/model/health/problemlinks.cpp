@@ -123,6 +123,8 @@ bool followsFromPool(const Problem &pool, const Problem &effect)
 // The evidence of a guest's failover quotes the DRBD resources that hold its disks.
 bool usesOtherResource(const Problem &effect, const Problem &ofResource)
 {
+    if (ofResource.verdict != VerdictKind::Data)
+        return false;
     const auto isOfSameProbe = [&ofResource](const EvidenceRef &quoted) {
         return firstWith(ofResource.evidence, &EvidenceRef::probe, quoted.probe) != nullptr;
     };
@@ -199,7 +201,6 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case NodeMaintenance: // Pacemaker stops DRBD on a node in standby
         return isLostFailover(effect) || isAnyOf(effect, {ReplicationInterrupted, DataUnknown});
     case ClusterMaintenance:
-        return isLostFailover(effect);
     case SplitBrain:
     case Diverging:
     case DiskLost:

@@ -223,6 +223,18 @@ private slots:
         QCOMPARE(logText(differenceFrom(end, protectedPair()).text), u"node1 is still a member"_s);
     }
 
+    void aGuestThatWillWaitForItsSavedCopyIsPredictedAsAnOutage()
+    {
+        ActionPlan plan;
+        plan.changes.guests.insert(102,
+                                   {.kind = GuestChangeKind::Stops,
+                                    .name = u"102"_s,
+                                    .until = StoppedUntil::CopyDecision,
+                                    .disabled = true});
+        const EndState end = predictEndState(plan, protectedPair());
+        QCOMPARE(end.service.after.value_or(Verdict()).state, VerdictState::Bad);
+    }
+
     void unknownMembersAreNotPredictedAsAbsent()
     {
         ClusterSnapshot s = protectedPair();
