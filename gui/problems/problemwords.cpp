@@ -112,10 +112,14 @@ QString acceptanceSentence(const Core::Acceptance &acceptance)
 
 namespace
 {
-QString resetRemedyText(int guest)
+// The number of a Pacemaker resource means nothing to users.
+QString guestRemedyText(const Core::Problem &problem)
 {
-    return Core::isIdFromGuestName(guest) ? ProblemWords::tr("Clean up…")
-                                          : ProblemWords::tr("Reset %1…").arg(guest);
+    const bool hasId = !Core::isIdFromGuestName(problem.guest);
+    if (problem.remedy == Core::Remedy::Migrate)
+        return hasId ? ProblemWords::tr("Migrate %1…").arg(problem.guest)
+                     : ProblemWords::tr("Migrate…");
+    return hasId ? ProblemWords::tr("Reset %1…").arg(problem.guest) : ProblemWords::tr("Clean up…");
 }
 
 QString copyRemedyText(const Core::Problem &problem)
@@ -166,7 +170,8 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::RepairSplitBrain:
         return ProblemWords::tr("Repair…");
     case Core::Remedy::ResetService:
-        return resetRemedyText(problem.guest);
+    case Core::Remedy::Migrate:
+        return guestRemedyText(problem);
     case Core::Remedy::StartGuest:
     case Core::Remedy::StartCluster:
         return ProblemWords::tr("Start…");
@@ -177,10 +182,6 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::Promote:
     case Core::Remedy::TakeOver:
         return copyRemedyText(problem);
-    case Core::Remedy::Migrate:
-        return Core::isIdFromGuestName(problem.guest)
-            ? ProblemWords::tr("Migrate…")
-            : ProblemWords::tr("Migrate %1…").arg(problem.guest);
     case Core::Remedy::Unfreeze:
         return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:

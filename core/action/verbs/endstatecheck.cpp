@@ -152,6 +152,15 @@ void compareVotes(QList<EndStateDifference> &found, const EndState &expected,
     }
 }
 
+// A repair also saves the copy of a guest that was already stopped, which then counts as waiting.
+bool onlyWaitsForSavedCopies(const Problems &problems)
+{
+    return std::ranges::all_of(problems, [&problems](const Problem &problem) {
+        return problem.verdict != VerdictKind::Service
+            || rootCauseOf(problem, problems).kind == ProblemKind::SavedCopy;
+    });
+}
+
 // A verdict that was not good before may have causes that are unrelated to the plan.
 void compareVerdicts(QList<EndStateDifference> &found, const EndState &expected,
                      const ClusterSnapshot &snapshot)
@@ -173,7 +182,8 @@ void compareVerdicts(QList<EndStateDifference> &found, const EndState &expected,
     const bool changesNode = std::ranges::any_of(
         expected.nodes, [](const NodeEndState &node) { return node.change.has_value(); });
     const VerdictState atWorst = changesNode ? VerdictState::Unknown : VerdictState::Ok;
-    compare(expected.service, now.service, Message::tr("Service"), atWorst);
+    if (!onlyWaitsForSavedCopies(now.problems))
+        compare(expected.service, now.service, Message::tr("Service"), atWorst);
     compare(expected.data, now.data, Message::tr("Data"), atWorst);
     compare(expected.failover, now.nextFailure, Message::tr("Failover"), VerdictState::Unknown);
 }
