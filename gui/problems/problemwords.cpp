@@ -112,9 +112,11 @@ QString acceptanceSentence(const Core::Acceptance &acceptance)
 
 namespace
 {
-// The number of a Pacemaker resource means nothing to users.
 QString guestRemedyText(const Core::Problem &problem)
 {
+    if (problem.remedy == Core::Remedy::Unfreeze)
+        return ProblemWords::tr("Unfreeze…");
+    // The number of a Pacemaker resource means nothing to users.
     const bool hasId = !Core::isIdFromGuestName(problem.guest);
     if (problem.remedy == Core::Remedy::Migrate)
         return hasId ? ProblemWords::tr("Migrate %1…").arg(problem.guest)
@@ -171,6 +173,7 @@ QString remedyText(const Core::Problem &problem)
         return ProblemWords::tr("Repair…");
     case Core::Remedy::ResetService:
     case Core::Remedy::Migrate:
+    case Core::Remedy::Unfreeze:
         return guestRemedyText(problem);
     case Core::Remedy::StartGuest:
     case Core::Remedy::StartCluster:
@@ -182,8 +185,6 @@ QString remedyText(const Core::Problem &problem)
     case Core::Remedy::Promote:
     case Core::Remedy::TakeOver:
         return copyRemedyText(problem);
-    case Core::Remedy::Unfreeze:
-        return ProblemWords::tr("Unfreeze…");
     case Core::Remedy::ClearConstraints:
         return ProblemWords::tr("Clear constraints…");
     case Core::Remedy::Replicate:
