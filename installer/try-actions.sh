@@ -26,8 +26,8 @@ expect() { grep -Eq "$1" < <(lab status) || fail "the training cluster does not 
 lab up --redfish --speed 5 >/dev/null
 lab set fence-action off >/dev/null
 for node in node1 node2; do
-    if ctl bmc "$node" show; then fail "the unknown certificate of $node's BMC was accepted"; fi
-    ctl bmc "$node" trust "$(grep -oP -m 1 "$node trust \\KSHA256:[^\\s]+" "$work/output")" || fail "cannot pin a certificate"
+    if ctl bmc show "$node"; then fail "the unknown certificate of $node's BMC was accepted"; fi
+    ctl bmc trust "$node" "$(grep -oP -m 1 "trust $node \\KSHA256:[^\\s]+" "$work/output")" || fail "cannot pin a certificate"
 done
 
 act migrate 103
