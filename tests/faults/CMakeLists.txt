@@ -8,5 +8,5 @@ binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 2400 LO
         faultycluster.cpp faultyconsole.cpp labboard.cpp labprobes.cpp life.cpp lifejudge.cpp
         officecluster.cpp officeprobes.cpp officeroutines.cpp officescripts.cpp officeverbs.cpp officezfs.cpp
         articlepairs.cpp articlepairsteps.cpp articlewrites.cpp copyprobes.cpp officepairs.cpp officepairsteps.cpp officereplacement.cpp officewrites.cpp
-        pairjudge.cpp pairoperator.cpp pairrun.cpp
+        pairjudge.cpp pairoperator.cpp pairrun.cpp screenjudge.cpp
         virtualwatcher.cpp ../histories/virtualfiles.cpp ../histories/writebook.cpp)

@@ -140,6 +140,18 @@ std::map<int, int> ArticleCluster::hostsOfGuests() const
     return hosts;
 }
 
+std::set<int> ArticleCluster::guestsMeantToRun() const
+{
+    std::set<int> guests;
+    for (const Lab::Guest &guest : world().guests) {
+        const auto service = std::ranges::find(world().services, guest.vmid, &Lab::Service::vmid);
+        if (service == world().services.end() ? guest.onboot
+                                              : service->state != Lab::ServiceState::Disabled)
+            guests.insert(guest.vmid);
+    }
+    return guests;
+}
+
 std::string ArticleCluster::stateDigest()
 {
     const Lab::World &world = simulation().world();

@@ -15,6 +15,7 @@ public:
 
     std::string stateDigest() override;
     std::map<int, int> hostsOfGuests() const override;
+    std::set<int> guestsMeantToRun() const override;
     std::set<int> guestsThatRanTwice() const override { return m_ranTwice; }
     QStringList volumesWithLostWrites() const override;
     std::set<int> takeRolledBackGuests() override { return {}; } // DRBD is synchronous

@@ -68,6 +68,19 @@ QStringList FaultyCluster::unreachableGuests() const
     return guests;
 }
 
+GuestTruth FaultyCluster::guestTruth() const
+{
+    const std::set<int> meant = guestsMeantToRun();
+    GuestTruth truth;
+    for (const auto &[guest, host] : hostsOfGuests()) {
+        if (host != 0 && isReachable(world(), host))
+            truth.serving.insert(guest);
+        else if (meant.contains(guest))
+            truth.missed.insert(guest);
+    }
+    return truth;
+}
+
 void FaultyCluster::pass(Lab::Time time)
 {
     for (const Lab::Time end = now() + time; now() < end;) {

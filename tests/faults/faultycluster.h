@@ -9,6 +9,7 @@
 #include "tests/fakecluster/shellenvironment.h"
 #include "tests/faults/labboard.h"
 #include "tests/faults/labprobes.h"
+#include "tests/faults/screenjudge.h"
 
 #include <map>
 
@@ -70,7 +71,9 @@ public:
     } // of a step that waits
     std::set<int> runningGuests() const;
     virtual std::map<int, int> hostsOfGuests() const = 0; // 0 for a stopped guest
+    virtual std::set<int> guestsMeantToRun() const = 0; // by their HA request, or else by onboot
     QStringList unreachableGuests() const; // as a client sees them
+    GuestTruth guestTruth() const;
     virtual std::set<int> guestsThatRanTwice() const = 0;
     virtual QStringList
     volumesWithLostWrites() const = 0; // an acknowledged write is on neither disk

@@ -35,11 +35,22 @@ Life::Life(FaultyCluster &cluster, quint32 seed, Repairs repairs)
             if (warnsOfLoss(alert.title + alert.message))
                 m_toldOfLoss += alert.title + alert.message;
         }
-        for (const QString &complaint :
-             m_judge.check(m_cluster.troubles(), m_cluster.now(), alerts))
+        for (const QString &complaint : m_judge.check(m_cluster.troubles(), m_cluster.now(), alerts)
+                 + m_screen.check(m_watcher.monitor(), guestTruth(), m_cluster.clock().now(),
+                                  alerts))
             complain(complaint);
     };
     m_cluster.pass(30s);
+}
+
+// Nobody misses a guest that the user has stopped.
+GuestTruth Life::guestTruth() const
+{
+    GuestTruth truth = m_cluster.guestTruth();
+    std::erase_if(truth.missed, [this](int guest) {
+        return m_judge.intended.contains(u"guest %1"_s.arg(guest));
+    });
+    return truth;
 }
 
 void Life::tell(const QString &line)

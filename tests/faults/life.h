@@ -36,6 +36,7 @@ private:
     void checkRollbacks();
     void closeJobs();
     bool isWhole();
+    GuestTruth guestTruth() const;
     void type(const QString &events);
     void tell(const QString &line);
     void complain(const QString &line);
@@ -45,6 +46,7 @@ private:
     Repairs m_repairs;
     VirtualWatcher m_watcher{m_cluster};
     LifeJudge m_judge;
+    ScreenJudge m_screen;
     int m_events = 0;
     int m_offeredJobs = 0;
     std::function<bool()> m_hasStoppedAsAsked; // for a stop of the cluster that was interrupted

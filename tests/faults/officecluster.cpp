@@ -187,6 +187,17 @@ std::map<int, int> OfficeCluster::hostsOfGuests() const
     return hosts;
 }
 
+std::set<int> OfficeCluster::guestsMeantToRun() const
+{
+    std::set<int> guests;
+    const auto &requests = state().shared.resources;
+    for (const auto &[id, guest] : state().shared.guests) {
+        if (requests.contains(id) ? requests.at(id) == Office::HaRequest::Started : guest.onboot)
+            guests.insert(id);
+    }
+    return guests;
+}
+
 QStringList OfficeCluster::volumesWithLostWrites() const
 {
     QStringList volumes;

@@ -22,6 +22,7 @@ public:
     // A step must see each round of the HA manager.
     Lab::Time longestPollInterval() const override { return std::chrono::seconds(9); }
     std::map<int, int> hostsOfGuests() const override;
+    std::set<int> guestsMeantToRun() const override;
     std::set<int> guestsThatRanTwice() const override { return state().ranTwice; }
     QStringList volumesWithLostWrites() const override;
     std::set<int> takeRolledBackGuests() override;

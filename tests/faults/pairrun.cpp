@@ -34,7 +34,11 @@ void PairRun::watch()
 {
     m_judge.checkWrites();
     const SnapshotPtr before = m_watcher.monitor().view().snapshot;
-    m_judge.noteAlerts(m_watcher.tick());
+    const QList<Watch::Alert> alerts = m_watcher.tick();
+    m_judge.noteAlerts(alerts);
+    for (const QString &complaint : m_screen.check(m_watcher.monitor(), m_cluster.guestTruth(),
+                                                   m_cluster.clock().now(), alerts))
+        m_judge.complain(u"screen"_s, complaint);
     if (m_watcher.monitor().view().snapshot == before)
         return;
     m_judge.checkStatements(m_watcher.monitor().view(), u"the watcher"_s);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/faults/pairoperator.h"
+#include "tests/faults/screenjudge.h"
 #include "tests/faults/virtualwatcher.h"
 
 namespace Faults
@@ -32,6 +33,7 @@ private:
     PairJudge m_judge{m_site};
     PairOperator m_operator{m_site, m_judge};
     VirtualWatcher m_watcher{m_cluster};
+    ScreenJudge m_screen;
     QList<PairFault> m_faults;
     std::string m_judgedState;
 };

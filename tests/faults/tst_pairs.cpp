@@ -99,9 +99,9 @@ Fault interruptionOf(const QString &name, int step, int node, const PairSite &si
 // The first letters of the failed checks; otherwise "!" if a loss was confirmed or announced.
 QString scoreOf(const PairJudge &judge)
 {
-    static const QMap<QString, QChar> letters{{u"loss"_s, u'L'},      {u"silence"_s, u'A'},
-                                              {u"statement"_s, u'S'}, {u"done"_s, u'D'},
-                                              {u"twice"_s, u'T'},     {u"stuck"_s, u'G'}};
+    static const QMap<QString, QChar> letters{
+        {u"loss"_s, u'L'},  {u"silence"_s, u'A'}, {u"statement"_s, u'S'}, {u"done"_s, u'D'},
+        {u"twice"_s, u'T'}, {u"stuck"_s, u'G'},   {u"screen"_s, u'V'}};
     QString score;
     for (const QString &complaint : judge.complaints()) {
         if (const QChar letter = letters.value(complaint.section(u':', 0, 0));

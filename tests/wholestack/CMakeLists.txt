@@ -3,7 +3,7 @@
 if(WIN32)
     return()
 endif()
-binome_test_folder(wholestack LIBS binome_core LONG tst_recordedpairs)
+binome_test_folder(wholestack LIBS binome_ctl LONG tst_recordedpairs SOURCES ../faults/screenjudge.cpp)
 
 add_executable(wholestack_recorder recorder.cpp)
 target_include_directories(wholestack_recorder PRIVATE ${CMAKE_SOURCE_DIR})

@@ -7,6 +7,7 @@
 #include "core/model/health/health.h"
 #include "core/model/health/jobs.h"
 #include "core/stack/stacks.h"
+#include "tests/faults/screenjudge.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 
@@ -48,6 +49,7 @@ public:
             guest.boots = std::max(guest.boots, boots);
             guest.highest = std::max(guest.highest, count);
             guest.counts[node] = count;
+            guest.wroteAt = time;
         }
     }
 
@@ -61,10 +63,25 @@ public:
         return guest.counts.key(guest.highest);
     }
 
+    // A guest writes every second while it runs.
+    Faults::GuestTruth truthAt(const QDateTime &time, const QList<GuestView> &guests) const
+    {
+        Faults::GuestTruth truth;
+        for (const GuestView &guest : guests) {
+            const QDateTime wroteAt = m_guests.value(guest.name.text()).wroteAt;
+            if (wroteAt.isValid() && wroteAt.secsTo(time) <= 5)
+                truth.serving.insert(guest.id);
+            else if (wroteAt.isValid() && shouldRun(guest))
+                truth.missed.insert(guest.id);
+        }
+        return truth;
+    }
+
 private:
     struct Guest {
         QMap<NodeName, int> counts;
         QMap<NodeName, int> bootsOn;
+        QDateTime wroteAt;
         int highest = 0;
         int boots = 0;
         bool wasRolledBack = false;
@@ -262,12 +279,18 @@ private slots:
         Replay replay(std::make_shared<const Recording>(*recording));
         Counters counters(contentOf(recordedFile(pair + u".counters"_s)));
         Score score;
+        ClusterMonitor monitor(replay.store(), replay.clock());
+        Faults::ScreenJudge screen;
         while (replay.position() < replay.duration()) {
             replay.advance(3s);
             const QDateTime now = replay.clock().now();
             counters.advanceTo(now);
             const SnapshotPtr snapshot = replay.store().current();
             score.judge(*snapshot, counters, now);
+            monitor.refreshAges();
+            for (const QString &complaint :
+                 screen.check(monitor, counters.truthAt(now, monitor.view().guests), now))
+                score.complaints << now.toString(u"HH:mm:ss ") + complaint;
             if (const ClusterSnapshot fresh = withoutMemory(*snapshot);
                 fresh.machines != snapshot->machines)
                 score.judge(fresh, counters, now);
