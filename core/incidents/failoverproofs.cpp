@@ -256,8 +256,6 @@ Problems untestedFailoverProblems(const QList<IncidentRecord> &incidents, const 
     if (!guest || lastFailoverTime(incidents, *view.snapshot) > now.addYears(-1))
         return {};
     return {{.kind = ProblemKind::FailoverUntested,
-             .state = VerdictState::Ok,
-             .title = Message::tr("No recent failover test"),
              .consequence
              = Message::tr("Binôme has no record of a drill or a real failover in the last year"),
              .nextStep = Message::tr("Run a drill from the Failover page"),

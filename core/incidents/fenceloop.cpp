@@ -58,8 +58,6 @@ Problems FenceLoop::problems(const QDateTime &now) const
         return {};
     const NodeName victim = m_losses.last().node;
     return {{.kind = ProblemKind::FenceLoop,
-             .state = VerdictState::Bad,
-             .title = Message::tr("Fence loop"),
              .consequence = Message::tr("every turn restarts all guests"),
              .summary = Message::tr("Fence loop: the nodes keep fencing each other"),
              .nextStep

@@ -6,7 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/fitproblems.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/votes.h"
@@ -229,7 +229,7 @@ IncidentCondition unreachableCondition(const Problem &problem, const ClusterSnap
 
 std::chrono::seconds alertDelayOf(const Problem &problem)
 {
-    if (const auto declared = problemTypeOf(problem.code()).delay)
+    if (const auto declared = problemTypeOf(problem.kind).traits.delay)
         return *declared;
     if (problem.state != VerdictState::Bad)
         return warningConditionDelay;
@@ -255,7 +255,7 @@ IncidentCondition generalCondition(const Problem &problem)
         .removesOnlyMargin
         = problem.verdict == VerdictKind::Failover && problem.state != VerdictState::Unknown,
         .isUnknown = problem.state == VerdictState::Unknown};
-    if (problem.specificCode == "logs.fault"_L1) // it continues the incident from the logs
+    if (problem.kind == ProblemKind::LoggedFault) // it continues the incident from the logs
         condition.since = problem.since.value_or(Since()).at;
     if (isFailure) {
         condition.type = IncidentType::GuestFailure;
@@ -323,7 +323,7 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
 {
     if (isSettingProblem(problem))
         condition.guests << QString::number(problem.guest);
-    else if (problem.guest > 0 && problem.kind != ProblemKind::Check
+    else if (problem.guest > 0 && !isCheckResult(problem.kind)
              && problem.kind != ProblemKind::NoFailover) // its guest is the one to migrate
         condition.guests << problem.subject;
     for (const Problem &effect : problems) {
@@ -333,7 +333,7 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
             continue;
         if (effect.verdict == VerdictKind::Service || effect.verdict == VerdictKind::Data)
             condition.severity = std::max(condition.severity, effect.state);
-        if (effect.guest > 0 && effect.kind != ProblemKind::Check
+        if (effect.guest > 0 && !isCheckResult(effect.kind)
             && effect.kind != ProblemKind::NoFailover && !condition.guests.contains(effect.subject))
             condition.guests << effect.subject;
     }

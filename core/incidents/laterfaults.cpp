@@ -20,7 +20,7 @@ void LaterFaults::detachFromEarlierCause(Problems &problems, const QDateTime &no
     for (const Problem &problem : std::as_const(problems)) {
         const bool isBlocked
             = problem.kind == ProblemKind::NoFailover && problem.explainedBy.isEmpty();
-        if (!isBlocked && (problem.kind != ProblemKind::Check || problem.isAdvice()))
+        if (!isBlocked && (!isCheckResult(problem.kind) || problem.isAdvice()))
             continue;
         const QDateTime since = earlier.value(problem.id(), now);
         m_since.insert(problem.id(), since);

@@ -12,11 +12,10 @@ using namespace Qt::StringLiterals;
 Problems loggedFaultProblems(const QList<IncidentRecord> &records, const QDateTime &now)
 {
     constexpr qint64 recentFor = 86'400; // seconds
-    static const QString code = u"logs.fault"_s;
     Problems problems;
     for (const IncidentRecord &record : records) {
         if (record.type != IncidentType::Problem || record.acknowledgement
-            || !record.problems.value(0).startsWith(code))
+            || !record.problems.value(0).startsWith(problemCode(ProblemKind::LoggedFault)))
             continue;
         // A resource that is still in trouble has its own problem.
         const bool isAboutNode = record.subject == record.causeEvidence.value(0).machine;
@@ -25,7 +24,7 @@ Problems loggedFaultProblems(const QList<IncidentRecord> &records, const QDateTi
         if ((!isNew && record.until.isValid())
             || firstWith(problems, &Problem::subject, record.subject))
             continue;
-        Problem problem = makeProblem(code, record.subject, record.cause);
+        Problem problem = makeProblem(ProblemKind::LoggedFault, record.subject, record.cause);
         problem.nextStep
             = Message::tr("Check that the fault is gone, then acknowledge its incident");
         problem.since = Since{record.from};

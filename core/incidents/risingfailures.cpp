@@ -50,7 +50,7 @@ Problems RisingFailures::problems(const QDateTime &now) const
         problems << Problem{
             .kind = ProblemKind::GuestRestarted,
             .subject = last.name,
-            .title = Message::tr("%1 failed on %2", {last.name, last.node.text()}),
+            .title = problemTitle(ProblemKind::GuestRestarted, {last.name, last.node.text()}),
             .consequence = last.count >= infiniteFailCount
                 ? Message::tr("it may no longer run on that node")
                 : Message::tr("its fail count has risen to %1", {qint64(last.count)}),

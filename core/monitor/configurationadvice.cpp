@@ -3,7 +3,6 @@
 #include "core/monitor/configurationadvice.h"
 
 #include "core/clusterconf/lintfacts.h"
-#include "core/model/health/checkproblems.h"
 
 using namespace Qt::StringLiterals;
 
@@ -20,18 +19,17 @@ QString subjectOfLintResult(const Finding &result)
     return name ? *name : QString();
 }
 
-Problem lintAdvice(const Finding &result, EvidenceRef file)
+Problem lintAdvice(const Finding &result, const QString &subject, EvidenceRef file)
 {
     file.firstLine = file.lastLine = result.span ? result.span->line : 0;
-    return {.subject = subjectOfLintResult(result),
-            .state = VerdictState::Ok,
+    return {.kind = ProblemKind::ConfigurationWarning,
+            .subject = subject,
             .title = result.text,
             .consequence = result.reason,
             .evidence = {file},
             .nextStep = result.fix ? result.fix->title : Message(),
             .node = result.about,
-            .guest = result.guest,
-            .specificCode = result.id};
+            .guest = result.guest};
 }
 } // namespace
 
@@ -58,14 +56,16 @@ void ConfigurationAdvice::update(const ClusterSnapshot &snapshot,
     const QList<Finding> results
         = (isXml ? lint(text, context) : lintCorosync(text, context)).findings;
     m_problems.clear();
+    QHash<QString, int> counts;
     for (const Finding &result : results) {
-        if (result.severity != Severity::Note)
-            m_problems << lintAdvice(result, file);
-    }
-    numberRepeatedIds(m_problems);
-    for (Problem &problem : m_problems) {
-        problem.subject = problem.id().replace(u':', u'/');
-        problem.specificCode = u"configuration.warning"_s;
+        if (result.severity == Severity::Note)
+            continue;
+        QString name = subjectOfLintResult(result);
+        if (const int count = ++counts[result.id + u':' + name]; count > 1)
+            name += u'/' + QString::number(count);
+        const QString subject
+            = name.isEmpty() ? result.id : result.id + u'/' + name.replace(u':', u'/');
+        m_problems << lintAdvice(result, subject, file);
     }
 }
 } // namespace Core

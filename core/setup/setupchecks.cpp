@@ -102,11 +102,11 @@ Problems SetupChecks::problems() const
 {
     Problems problems;
     if (const Message title = notWatchedReason(); !title.isEmpty())
-        problems << Problem{.state = VerdictState::Ok,
-                            .title = title,
-                            .consequence = Message::tr(
-                                "Without a watcher, nobody is alerted while this window is closed"),
-                            .specificCode = QStringLiteral("alerts.noWatcher")};
+        problems << Problem{
+            .kind = ProblemKind::NoWatcher,
+            .title = title,
+            .consequence
+            = Message::tr("Without a watcher, nobody is alerted while this window is closed")};
     return problems + storedSetupProblems(m_profile);
 }
 

@@ -84,11 +84,10 @@ Problems SetupHistory::problems() const
         const QJsonObject failure = m_failures[id].toObject();
         const Message title = failure.isEmpty() ? message("%1", {id})
                                                 : messageFromJson(failure[u"title"].toObject());
-        problems << Problem{.subject = id,
-                            .state = VerdictState::Ok,
-                            .title = Message::tr("Setup check failed: %1", {MessageList{title}}),
+        problems << Problem{.kind = ProblemKind::SetupFailed,
+                            .subject = id,
+                            .title = problemTitle(ProblemKind::SetupFailed, {MessageList{title}}),
                             .consequence = messageFromJson(failure[u"reason"].toObject()),
-                            .specificCode = u"setup.failed"_s,
                             .since = Since{*since, true}};
     }
     return problems;

@@ -64,7 +64,7 @@ LinkFacts corosyncLinkFacts(LinkFacts facts, const Core::CorosyncLink &link,
     });
     if (fault) {
         markProblemOnLink(facts, *fault);
-        facts.label = fault->code() == u"corosync.link"
+        facts.label = fault->kind == Core::ProblemKind::LinkDown
             ? TopologyLinkText::tr("Cluster link %1 down").arg(number)
             : TopologyLinkText::tr("Link %1 flapping").arg(number);
     } else if (!link.connected) {
@@ -94,7 +94,7 @@ void describeReplicas(LinkFacts &link, const QSet<int> &guests, const QString &a
     int faulty = 0;
     link.tone = age.isEmpty() ? Tone::Unknown : Tone::Ok;
     for (const Core::Problem &problem : problems) {
-        if (problem.kind != Core::ProblemKind::Replica || !guests.contains(problem.guest))
+        if (!Core::isReplicaProblem(problem.kind) || !guests.contains(problem.guest))
             continue;
         link.tone = worse(link.tone, toneOf(problem.state));
         faulty += problem.state == Core::VerdictState::Unknown ? 0 : 1;

@@ -61,7 +61,7 @@ QString problemTitle(const Core::Problem &problem)
     const QString title = Core::rendered(problem.title);
     // These titles get a prefix instead of a capital, because many begin with the name of an option
     // or a daemon.
-    if (problem.code() == u"configuration.warning")
+    if (problem.kind == Core::ProblemKind::ConfigurationWarning)
         return ProblemWords::tr("Configuration: %1").arg(title);
     return title;
 }
@@ -214,11 +214,10 @@ ProblemFix primaryProblemFix(const Core::Problem &problem)
 {
     if (problem.remedy != Core::Remedy::None)
         return {.text = remedyText(problem)};
-    const QString code = problem.code();
-    if (code == u"configuration.warning"
+    if (problem.kind == Core::ProblemKind::ConfigurationWarning
         && (!problem.nextStep.isEmpty() || problem.subject.startsWith(u"C05")))
         return {ProblemWords::tr("Fix…"), u"configuration"_s};
-    if (code == u"alerts.noWatcher")
+    if (problem.kind == Core::ProblemKind::NoWatcher)
         return {ProblemWords::tr("Set up alerts…"), u"setup"_s};
     if (!setupStageOf(problem).isEmpty())
         return {ProblemWords::tr("Fix…"), u"setup"_s};
@@ -227,21 +226,19 @@ ProblemFix primaryProblemFix(const Core::Problem &problem)
 
 QString setupStageOf(const Core::Problem &problem)
 {
-    static const QStringList hostSettings{
-        u"health.host.handlerRace"_s,    u"health.host.fenceHandler"_s,
-        u"health.host.missingHandler"_s, u"health.host.interface"_s,
-        u"health.host.libvirtGuests"_s,  u"health.host.unattendedUpgrades"_s};
-    const QString code = problem.code();
-    if (code == u"setup.failed")
+    using enum Core::ProblemKind;
+    constexpr std::array hostSettings{HandlerRace,       HandlerTooOld,      HandlerMissing,
+                                      InterfaceShadowed, LibvirtStopsGuests, UnattendedUpgrades};
+    if (problem.kind == Core::ProblemKind::SetupFailed)
         return problem.subject;
-    if (code == u"alerts.noWatcher")
+    if (problem.kind == Core::ProblemKind::NoWatcher)
         return u"alerts"_s;
-    return hostSettings.contains(code) ? u"host-settings"_s : QString();
+    return std::ranges::count(hostSettings, problem.kind) > 0 ? u"host-settings"_s : QString();
 }
 
 QString nextStepText(const Core::Problem &problem)
 {
-    if (!problem.nextStep.isEmpty() || problem.code() != u"configuration.warning"
+    if (!problem.nextStep.isEmpty() || problem.kind != Core::ProblemKind::ConfigurationWarning
         || !primaryProblemFix(problem).text.isEmpty())
         return Core::rendered(problem.nextStep);
     const int line = problem.evidence.value(0).firstLine;

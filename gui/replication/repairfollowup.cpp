@@ -80,11 +80,11 @@ RepairFollowUp::collectFollowUpItems(const Core::ClusterSnapshot &snapshot,
                                      const QList<Core::ResourceName> &fromAuditLog)
 {
     Items items{.unfinished = fromAuditLog};
-    for (const Core::RepairNotice &notice : Core::repairNotices(snapshot)) {
-        if (notice.kind == Core::NoticeKind::Unfinished
+    for (const Core::Problem &notice : Core::repairNotices(snapshot)) {
+        if (notice.kind == Core::ProblemKind::RepairUnfinished
             && !items.unfinished.contains(notice.resource))
             items.unfinished << notice.resource;
-        else if (notice.needsAcknowledgement())
+        else if (needsAcknowledgement(notice))
             items.warnings << notice;
     }
     for (const Core::SavedVersion &version : Core::assessedVersions(snapshot))
@@ -101,7 +101,7 @@ RepairFollowUp::RepairFollowUp(const Items &items, QWidget *parent) : QWidget(pa
         cards->addWidget(unfinishedCard(resource));
     for (const Copy &copy : items.copies)
         cards->addWidget(savedCopyCard(copy));
-    for (const Core::RepairNotice &notice : items.warnings)
+    for (const Core::Problem &notice : items.warnings)
         cards->addWidget(warningCard(notice));
     setLayout(cards);
 }
@@ -158,15 +158,15 @@ QWidget *RepairFollowUp::savedCopyCard(const Copy &copy)
          hbox({restore, drop, space})});
 }
 
-QWidget *RepairFollowUp::warningCard(const Core::RepairNotice &notice)
+QWidget *RepairFollowUp::warningCard(const Core::Problem &notice)
 {
     QWidget *acknowledge
         = planButton(u"acknowledge/"_s + notice.resource.text(), tr("Acknowledge…"),
                      [resource = notice.resource](const Core::ClusterSnapshot &now) {
                          return Core::planAcknowledgeLoss(resource, now);
                      });
-    return followUpCard({textLabel(Core::rendered(notice.verdict.headline), "title"),
-                         textLabel(Core::rendered(notice.verdict.reason)),
+    return followUpCard({textLabel(Core::rendered(notice.title), "title"),
+                         textLabel(Core::rendered(notice.consequence)),
                          {acknowledge, 0, Qt::AlignLeft}});
 }
 } // namespace Gui

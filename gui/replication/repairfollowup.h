@@ -24,7 +24,7 @@ public:
     struct Items {
         QList<Core::ResourceName> unfinished;
         QList<Copy> copies; // the recommended ones first
-        QList<Core::RepairNotice> warnings;
+        Core::Problems warnings;
         bool isEmpty() const
         {
             return unfinished.isEmpty() && copies.isEmpty() && warnings.isEmpty();
@@ -44,7 +44,7 @@ signals:
 private:
     QWidget *unfinishedCard(const Core::ResourceName &resource);
     QWidget *savedCopyCard(const Copy &copy);
-    QWidget *warningCard(const Core::RepairNotice &notice);
+    QWidget *warningCard(const Core::Problem &notice);
     QWidget *planButton(const QString &name, const QString &text, const Core::Planner &planner);
 };
 } // namespace Gui

@@ -39,11 +39,9 @@ bool showsDataInSync(const Situation &s)
     using namespace Core;
     if (s.view.health.data.state == VerdictState::Ok)
         return true;
-    const QList<RepairNotice> notices
-        = s.view.snapshot ? repairNotices(*s.view.snapshot) : QList<RepairNotice>();
-    const auto isDiscard = [](const RepairNotice &repairNotice) {
-        return repairNotice.kind == NoticeKind::AutoDiscard;
-    };
+    const Problems notices = s.view.snapshot ? repairNotices(*s.view.snapshot) : Problems();
+    const auto isDiscard
+        = [](const Problem &repairNotice) { return repairNotice.kind == ProblemKind::AutoDiscard; };
     return !notices.isEmpty() && std::ranges::all_of(notices, isDiscard)
         && !s.view.replication.isEmpty()
         && std::ranges::all_of(s.view.replication, [](const ReplicationView &resource) {

@@ -84,7 +84,7 @@ void linkProblemsPage(MainWindow &window)
             openStageFix(window, stage);
         } else if (problem.id().startsWith(u"configuration.warning:C05")) {
             emit window.page().failover().recipeRequested(ConfRecipeId::SecondMethod, 0);
-        } else if (configuration && problem.code() == u"configuration.warning") {
+        } else if (configuration && problem.kind == Core::ProblemKind::ConfigurationWarning) {
             configuration->showPage(0);
             configuration->findings().reveal(problem.title);
             if (!problem.nextStep.isEmpty())

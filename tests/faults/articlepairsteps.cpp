@@ -138,7 +138,7 @@ QList<ActionPlan> ArticlePairs::repairPlans(const Problem &problem)
 {
     const SnapshotPtr now = snapshot();
     const QString folder = u"/var/lib/vz/dump"_s;
-    if (problem.kind == ProblemKind::RepairNotice)
+    if (problem.kind == ProblemKind::KeptChanged || problem.kind == ProblemKind::AutoDiscard)
         return {planAcknowledgeLoss(problem.resource, *now)};
     if (problem.kind == ProblemKind::RepairUnfinished)
         return {planRepair({.resource = problem.resource, .folder = folder}, *now)};

@@ -312,8 +312,7 @@ private slots:
         office.cluster.play(u"cut sync; power-on node1; wait 300"_s);
         const auto advice = [&office] {
             const Problems problems = office.problems();
-            return logText(
-                firstWith(problems, &Problem::specificCode, u"corosync.link"_s)->nextStep);
+            return logText(firstWith(problems, &Problem::kind, ProblemKind::LinkDown)->nextStep);
         };
         QVERIFY2(advice().startsWith(u"To keep the newer writes, pause"), qPrintable(advice()));
         QCOMPARE(office.run(office.plan(VerbKind::PauseReplication)), QString());

@@ -195,8 +195,8 @@ bool RandomHistory::settle()
         restoreRecommended(m_history);
         for (const SavedVersion &version : savedVersions(*m_history.snapshot()))
             decide(version);
-        for (const RepairNotice &notice : repairNotices(*m_history.snapshot())) {
-            if (notice.needsAcknowledgement())
+        for (const Problem &notice : repairNotices(*m_history.snapshot())) {
+            if (needsAcknowledgement(notice))
                 acknowledge(m_history, notice.resource.text());
         }
     }

@@ -69,8 +69,8 @@ private slots:
         Health health = healthWith(VerdictState::Ok, VerdictState::Ok);
         const auto text
             = [&health] { return nagiosText(checkItems(PvePair().snapshot(), health)); };
-        health.problems = {{.title = message("%1 cannot rejoin", {u"pve1"_s}),
-                            .specificCode = u"corosync.missed"_s},
+        health.problems = {{.kind = ProblemKind::CorosyncConfMissed,
+                            .title = message("%1 cannot rejoin", {u"pve1"_s})},
                            {.kind = ProblemKind::DesignRisk, .state = VerdictState::Ok}};
         QVERIFY2(text().startsWith(u"BINOME WARNING - Other problems: pve1 cannot rejoin | "),
                  qPrintable(text()));

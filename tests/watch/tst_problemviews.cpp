@@ -30,7 +30,7 @@ private slots:
         QFETCH(const QString, code);
         static const ClusterSnapshot snapshot = Sample::proven();
         static const HealthAssessment assessment(snapshot);
-        const Problem problem = makeProblem(code, u"node2"_s, message("the fault"));
+        const Problem problem = makeProblem(problemKindOf(code), u"node2"_s, message("the fault"));
         const Health health = assessment.health(
             snapshot,
             {.age = [](const EvidenceRef &) { return std::chrono::milliseconds(0); },

@@ -81,10 +81,9 @@ QList<NodeName> nodesWithReadableRecords(ActionPlan &plan, const ClusterSnapshot
 void addRepairAbandonment(ActionPlan &plan, const ResourceName &resource,
                           const ClusterSnapshot &snapshot)
 {
-    const QList<RepairNotice> notices = repairNotices(snapshot);
-    if (const RepairNotice *notice
-        = firstWith(notices, &RepairNotice::kind, NoticeKind::Unreadable))
-        return block(plan, "splitbrain.records", notice->verdict.headline);
+    const Problems notices = repairNotices(snapshot);
+    if (const Problem *notice = firstWith(notices, &Problem::kind, ProblemKind::RepairUnreadable))
+        return block(plan, "splitbrain.records", notice->title);
     plan.touches = nodesWithReadableRecords(plan, snapshot);
     if (plan.touches.isEmpty())
         return block(plan, "restore.unreachable",

@@ -104,11 +104,12 @@ ActionPlan planAcknowledgeLoss(const ResourceName &resource, const ClusterSnapsh
               Message::tr("%1 has no warning to acknowledge", {resource.text()}));
         return plan;
     }
-    for (const RepairNotice &notice : repairNotices(snapshot)) {
-        if (notice.resource == resource && notice.needsAcknowledgement())
-            warn(plan, "acknowledge.loss", notice.verdict.headline, "", notice.verdict.evidence);
-        else if (notice.kind == NoticeKind::Unreadable) // the new record could replace one of them
-            block(plan, "splitbrain.records", notice.verdict.headline);
+    for (const Problem &notice : repairNotices(snapshot)) {
+        if (notice.resource == resource && needsAcknowledgement(notice))
+            warn(plan, "acknowledge.loss", notice.title, "", notice.evidence);
+        else if (notice.kind
+                 == ProblemKind::RepairUnreadable) // the new record could replace one of them
+            block(plan, "splitbrain.records", notice.title);
     }
     plan.steps.push_back(recordStep(Message::tr("Record the acknowledgement"), plan.touches,
                                     records, keepRecordsUnchanged));

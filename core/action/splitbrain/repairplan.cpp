@@ -354,13 +354,13 @@ ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snaps
     const std::optional<SplitBrain> brain = splitBrainOf(snapshot, request.resource);
     const RepairRecords unfinished = unfinishedRecordsFor(request, snapshot);
     // A new record could take the number of an unreadable one, and replace it.
-    const QList<RepairNotice> notices = repairNotices(snapshot);
-    if (const RepairNotice *unreadable
-        = firstWith(notices, &RepairNotice::kind, NoticeKind::Unreadable))
+    const Problems notices = repairNotices(snapshot);
+    if (const Problem *unreadable
+        = firstWith(notices, &Problem::kind, ProblemKind::RepairUnreadable))
         return blockedPlan(
             request, "splitbrain.records",
             Message::tr("The repair records on %1 cannot be read: %2. Check the files in %3.",
-                        {unreadable->node.text(), MessageList{unreadable->verdict.reason},
+                        {unreadable->node.text(), MessageList{unreadable->consequence},
                          QString::fromLatin1(repairRecordFolder)}),
             snapshot);
     if (!brain && unfinished.isEmpty())

@@ -79,9 +79,9 @@ void reportStartObstacle(ActionPlan &plan, StartObstacle obstacle, const QString
 void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
                         const ClusterSnapshot &snapshot)
 {
-    for (const RepairNotice &notice : repairNotices(snapshot)) {
-        if (notice.kind == NoticeKind::Unreadable && !guests.isEmpty())
-            warn(plan, "copy.records", notice.verdict.headline, "", notice.verdict.evidence);
+    for (const Problem &notice : repairNotices(snapshot)) {
+        if (notice.kind == ProblemKind::RepairUnreadable && !guests.isEmpty())
+            warn(plan, "copy.records", notice.title, "", notice.evidence);
     }
     for (const SavedVersion &version : savedVersions(snapshot)) {
         const GuestView *guest = firstWith(guests, &GuestView::id, version.owner.guest);

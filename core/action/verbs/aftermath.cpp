@@ -276,8 +276,8 @@ Message describeArmedState(const Verb &, const ClusterSnapshot &snapshot)
 Message describeRepairNotices(const Verb &, const ClusterSnapshot &snapshot)
 {
     QList<Message> headlines;
-    for (const RepairNotice &notice : repairNotices(snapshot))
-        headlines << notice.verdict.headline;
+    for (const Problem &notice : repairNotices(snapshot))
+        headlines << notice.title;
     return joinResultTexts(headlines);
 }
 

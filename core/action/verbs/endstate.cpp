@@ -40,7 +40,7 @@ bool hasUnpredictedGuest(const EndState &end)
 bool hasFailoverFault(const Health &health)
 {
     return std::ranges::any_of(health.problems, [](const Problem &problem) {
-        return problem.kind == ProblemKind::Check && problem.verdict == VerdictKind::Failover;
+        return isCheckResult(problem.kind) && problem.verdict == VerdictKind::Failover;
     });
 }
 

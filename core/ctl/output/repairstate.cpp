@@ -52,12 +52,12 @@ QString versionText(const QString &cluster, const SavedVersion &version,
     return text + commandLine(cluster, {u"drop"_s, version.owner.text()});
 }
 
-QString noticeText(const QString &cluster, const RepairNotice &notice)
+QString noticeText(const QString &cluster, const Problem &notice)
 {
-    QString text = rendered(notice.verdict.headline) + u'\n' + indented(notice.verdict.reason);
-    if (notice.kind == NoticeKind::Unfinished)
+    QString text = rendered(notice.title) + u'\n' + indented(notice.consequence);
+    if (notice.kind == ProblemKind::RepairUnfinished)
         text += commandLine(cluster, {u"finish"_s, notice.resource.text()});
-    else if (notice.needsAcknowledgement())
+    else if (needsAcknowledgement(notice))
         text += commandLine(cluster, {u"acknowledge"_s, notice.resource.text()});
     return text;
 }
@@ -121,21 +121,21 @@ void writeVersion(JsonWriter &json, const SavedVersion &version)
                  {"volumes", Ctl::listOf(volumes, writeVolume)}});
 }
 
-void writeWarning(JsonWriter &json, const RepairNotice &notice)
+void writeWarning(JsonWriter &json, const Problem &notice)
 {
-    json.object({{"id", notice.findingId()},
+    json.object({{"id", notice.code()},
                  {"resource", orNull(notice.resource)},
                  {"node", notice.node},
-                 {"message", rendered(notice.verdict.headline)},
-                 {"reason", rendered(notice.verdict.reason)}});
+                 {"message", rendered(notice.title)},
+                 {"reason", rendered(notice.consequence)}});
 }
 } // namespace
 
 QString repairStateText(const QString &cluster, const ClusterSnapshot &snapshot)
 {
     QString text;
-    for (const RepairNotice &notice : repairNotices(snapshot)) {
-        if (notice.kind != NoticeKind::SavedCopy)
+    for (const Problem &notice : repairNotices(snapshot)) {
+        if (notice.kind != ProblemKind::SavedCopy)
             text += noticeText(cluster, notice);
     }
     for (const SavedVersion &version : assessedVersions(snapshot))
@@ -149,9 +149,10 @@ void writeRepairState(JsonWriter &json, const ClusterSnapshot &snapshot)
 {
     const RepairRecords unfinished = unfinishedRepairs(snapshot);
     const QList<SavedVersion> versions = assessedVersions(snapshot);
-    QList<RepairNotice> warnings = repairNotices(snapshot);
-    warnings.removeIf([](const RepairNotice &notice) {
-        return notice.kind == NoticeKind::Unfinished || notice.kind == NoticeKind::SavedCopy;
+    Problems warnings = repairNotices(snapshot);
+    warnings.removeIf([](const Problem &notice) {
+        return notice.kind == ProblemKind::RepairUnfinished
+            || notice.kind == ProblemKind::SavedCopy;
     });
     const QList<SavedWrites> savedWrites = savedWritesOf(snapshot);
     json.members({{"unfinished", Ctl::listOf(unfinished, writeUnfinishedRepair)},

@@ -178,7 +178,7 @@ bool isListedInStatus(const Problem &problem, Verbosity verbosity)
         return !problem.isAdvice() && !problem.acceptance && problem.explainedBy.isEmpty();
     // These have their own sections.
     return !problem.isAdvice()
-        || (problem.kind != ProblemKind::DesignRisk && problem.kind != ProblemKind::Check);
+        || (problem.kind != ProblemKind::DesignRisk && !isCheckResult(problem.kind));
 }
 
 QString statusProblemsText(const Problems &problems, Verbosity verbosity)

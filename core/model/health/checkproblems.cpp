@@ -7,7 +7,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/health/drbdconfigproblems.h"
 #include "core/model/health/hostfindings.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/readerproblems.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/loadedconfig.h"
@@ -32,7 +32,7 @@ void addConfigurationProblem(Problems &problems, const ClusterSnapshot &snapshot
         if (first.reported.sha256 == node.reported.sha256)
             continue;
         Problem differs
-            = makeProblem(QStringLiteral("C15"), first.machine.name.text(),
+            = makeProblem(ProblemKind::ConfigurationsDiffer, first.machine.name.text(),
                           Message::tr("%3 differs between %1 and %2",
                                       {first.machine.name.text(), node.machine.name.text(),
                                        kindOf(snapshot).words().configuration}),
@@ -57,7 +57,7 @@ Problems fencePathProblems(const ClusterSnapshot &snapshot)
                 || !isMachineReachable(machineOf(snapshot, *queryingNode)))
                 continue;
             problems << makeProblem(
-                QStringLiteral("fence.path"), queryingNode->text(),
+                ProblemKind::FencePathBroken, queryingNode->text(),
                 message(
                     fences ? QT_TRANSLATE_NOOP("Core", "%1 is currently unable to fence %2: %3")
                            : QT_TRANSLATE_NOOP("Core", "%1 cannot reach the BMC of %2: %3"),
@@ -75,28 +75,8 @@ Problems fencePathProblems(const ClusterSnapshot &snapshot)
     }
     return problems;
 }
-} // namespace
 
-Problems checkProblems(const ClusterSnapshot &snapshot)
-{
-    Problems problems;
-    addConfigurationProblem(problems, snapshot);
-    problems << drbdConfigProblems(snapshot) << kindOf(snapshot).checks(snapshot)
-             << fencePathProblems(snapshot) << readerProblems(snapshot) << hostProblems(snapshot);
-    for (Problem &problem : problems) {
-        if (snapshot.machines.contains(NodeName(problem.subject)))
-            problem.node = NodeName(problem.subject);
-        // A cluster's only link is also counted as lost whenever a node restarts.
-        if (problem.specificCode == "corosync.flapping"_L1
-            && std::ranges::none_of(snapshot.machines, hasRedundantLink)) {
-            problem.state = VerdictState::Ok;
-            problem.verdict = VerdictKind::None;
-        }
-    }
-    numberRepeatedIds(problems);
-    return problems + pendingRestartProblems(snapshot);
-}
-
+// The second one gets "/2" after its subject.
 void numberRepeatedIds(Problems &problems)
 {
     QHash<QString, int> counts;
@@ -109,5 +89,26 @@ void numberRepeatedIds(Problems &problems)
         if (!problem.formerSubject.isEmpty())
             number(problem.code(), problem.formerSubject);
     }
+}
+} // namespace
+
+Problems checkProblems(const ClusterSnapshot &snapshot)
+{
+    Problems problems;
+    addConfigurationProblem(problems, snapshot);
+    problems << drbdConfigProblems(snapshot) << kindOf(snapshot).checks(snapshot)
+             << fencePathProblems(snapshot) << readerProblems(snapshot) << hostProblems(snapshot);
+    for (Problem &problem : problems) {
+        if (snapshot.machines.contains(NodeName(problem.subject)))
+            problem.node = NodeName(problem.subject);
+        // A cluster's only link is also counted as lost whenever a node restarts.
+        if (problem.kind == ProblemKind::LinkFlapping
+            && std::ranges::none_of(snapshot.machines, hasRedundantLink)) {
+            problem.state = VerdictState::Ok;
+            problem.verdict = VerdictKind::None;
+        }
+    }
+    numberRepeatedIds(problems);
+    return problems + pendingRestartProblems(snapshot);
 }
 } // namespace Core

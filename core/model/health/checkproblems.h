@@ -10,5 +10,4 @@ namespace Core
 // The problems of the configuration, the fencing, the links and the hosts.
 Problems checkProblems(const ClusterSnapshot &snapshot);
 
-void numberRepeatedIds(Problems &problems); // the second one gets "/2" after its subject
 } // namespace Core

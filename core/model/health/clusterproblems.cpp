@@ -70,9 +70,7 @@ Problem lostQuorumProblem(const NodeFact<QuorumState> &node, const ClusterSnapsh
         : kindOf(snapshot).words().withoutQuorum;
     Problem problem{.kind = ProblemKind::QuorumLost,
                     .subject = name.text(),
-                    .verdict = VerdictKind::Service,
                     .state = keepsGuests ? VerdictState::Warning : VerdictState::Bad,
-                    .title = Message::tr("Quorum lost on %1", {name.text()}),
                     .consequence = effect,
                     .evidence = {node.evidence},
                     .summary = Message::tr("%1 has no quorum (%2 of %3 votes): %4",
@@ -102,8 +100,6 @@ bool hasLostContact(const Machine &machine)
 Problem unreachableClusterProblem()
 {
     return {.kind = ProblemKind::ClusterUnreachable,
-            .state = VerdictState::Unknown,
-            .title = Message::tr("Cluster unreachable"),
             .consequence = Message::tr("no node is reachable"),
             .nextStep = Message::tr("Check the power and the network of the site")};
 }
@@ -141,8 +137,6 @@ Problem lostQuorumServerProblem(const ClusterSnapshot &snapshot)
     const Machine *server = firstWith(snapshot.machines, &Machine::kind, MachineKind::QuorumServer);
     Problem problem{
         .kind = ProblemKind::QuorumServerLost,
-        .verdict = VerdictKind::Failover,
-        .title = Message::tr("Quorum server lost"),
         .consequence
         = Message::tr("no node has its vote, so the failure of either node would stop the cluster"),
         .nextStep = Message::tr("Check the quorum server and the network to it")};
@@ -160,8 +154,6 @@ std::optional<Problem> separatedNodesProblem(const ClusterSnapshot &snapshot)
     if (!areNodesSeparated(snapshot))
         return std::nullopt;
     Problem problem{.kind = ProblemKind::NodesSeparated,
-                    .state = VerdictState::Bad,
-                    .title = Message::tr("Nodes separated without fencing"),
                     .consequence
                     = Message::tr("both nodes have quorum, and each considers the other one gone"),
                     .nextStep = Message::tr("Restore the cluster link, or power off one node")};
@@ -180,9 +172,6 @@ Problem maintenanceProblem(const NodeName &node, const ClusterSnapshot &snapshot
     Problem problem{.kind
                     = isCluster ? ProblemKind::ClusterMaintenance : ProblemKind::NodeMaintenance,
                     .subject = node.text(),
-                    .verdict = VerdictKind::Failover,
-                    .title = isCluster ? Message::tr("Cluster maintenance")
-                                       : Message::tr("Maintenance of %1", {node.text()}),
                     .remedy = isCluster ? Remedy::ArmHa : Remedy::EndMaintenance,
                     .node = node};
     kindOf(snapshot).describeMaintenance(problem, snapshot);

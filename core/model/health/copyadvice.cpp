@@ -147,7 +147,7 @@ bool advisesLinkRepair(const Problem &problem)
     using enum ProblemKind;
     return problem.kind == ReplicationInterrupted || problem.kind == DiskLost
         || problem.kind == SplitBrain || problem.kind == Diverging
-        || problem.remedy == Remedy::StartOlderCopy || problem.specificCode == "corosync.link"_L1;
+        || problem.remedy == Remedy::StartOlderCopy || problem.kind == ProblemKind::LinkDown;
 }
 
 CopyEffects effectsOfRemedy(const Problem &problem)

@@ -14,11 +14,11 @@
 #include "core/model/health/replicaadvice.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/replicationverdict.h"
-#include "core/model/health/savedcopies.h"
 #include "core/model/health/verdicts.h"
 
 #include <QSet>
 
+#include "core/model/health/problemverdict.h"
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -199,24 +199,15 @@ void addInconsistencyAdvice(Problem &problem, const ReplicationView &view)
     }
 }
 
-// Also names the other resources in the same state, so that none is hidden.
-Verdict withOtherResources(const Problem &problem, const Problems &all)
+Problem resourceProblem(const ReplicationView &view, ProblemKind kind)
 {
-    Verdict wording{problem.state, problem.title, problem.consequence, problem.evidence};
-    QStringList others;
-    for (const Problem &other : all) {
-        if (other.state != problem.state || other.subject == problem.subject)
-            continue;
-        others << other.subject;
-        wording.evidence << other.evidence;
-    }
-    if (others.isEmpty())
-        return wording;
-    const Message alsoAffected = Message::tr("also affected: %1", {shortList(others)});
-    wording.reason = wording.reason.isEmpty()
-        ? alsoAffected
-        : Message::tr("%1; %2", {MessageList{wording.reason}, MessageList{alsoAffected}});
-    return wording;
+    const bool hasDiverged = kind == ProblemKind::SplitBrain || kind == ProblemKind::Diverging;
+    return {.kind = kind,
+            .subject = view.name.text(),
+            .state = hasDiverged ? VerdictState::Bad : view.state,
+            .title = Message::tr("%1: %2", {view.name.text(), MessageList{view.summary}}),
+            .consequence = syncReason(view),
+            .evidence = view.evidence};
 }
 
 Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apart> &allApart,
@@ -231,10 +222,7 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
             continue;
         }
         const Apart *apart = firstWith(allApart, &Apart::volume, view.name);
-        Problem problem = problemFromVerdict(drbdProblemKind(view, apart), view.name.text(),
-                                             VerdictKind::Data, resourceVerdict(view));
-        if (problem.kind == ProblemKind::SplitBrain || problem.kind == ProblemKind::Diverging)
-            problem.state = VerdictState::Bad;
+        Problem problem = resourceProblem(view, drbdProblemKind(view, apart));
         if (apart && problem.kind == ProblemKind::ReplicationInterrupted)
             addInterruptionAdvice(problem, view, *apart, snapshot);
         problem.resource = apart ? apart->resource : view.name;
@@ -249,10 +237,8 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
     const bool linkDown = std::ranges::any_of(
         allApart, [&snapshot](const Apart &apart) { return isLinkDown(apart, snapshot); });
     const Problems all = problems;
-    for (Problem &problem : problems) {
+    for (Problem &problem : problems)
         addDrbdAdvice(problem, all, linkDown);
-        problem.wording = withOtherResources(problem, all);
-    }
     return problems;
 }
 
@@ -260,21 +246,14 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
 Problems replicaProblems(const QList<GuestReplication> &copies, const QList<ReplicationJob> &jobs,
                          const QList<EvidenceRef> &downPools, const ClusterSnapshot &snapshot)
 {
-    const std::optional<Verdict> wording = replicationJobsVerdict(jobs, snapshot);
     Problems problems;
     for (qsizetype i = 0; i < jobs.size(); ++i) {
         const ReplicationJob &job = jobs[i];
         if (job.state == ReplicaState::Current)
             continue;
-        Problem problem = problemFromVerdict(
-            ProblemKind::Replica, QString::number(job.guest), VerdictKind::Data,
-            replicationJobsVerdict({job}, snapshot).value_or(Verdict()));
+        Problem problem = replicaProblem(job, snapshot);
         const PveReplicationRun *run = lastRunOf(copies[i], snapshot);
-        problem.specificCode = u"replica."_s + word(job.state);
-        problem.consequence = job.detail;
         problem.evidence << downPools;
-        problem.guest = job.guest;
-        problem.wording = wording;
         problem.isPassing = job.state == ReplicaState::FirstRun && run && run->running;
         problem.nextStep = replicaAdvice(job.state);
         problems << problem;
@@ -308,14 +287,6 @@ Verdict noReplicationVerdict(const ClusterSnapshot &snapshot)
             .applies = false};
 }
 
-Problem unknownReplicationProblem()
-{
-    const Verdict wording = unknownStateVerdict(Message::tr("no replicated resource found"));
-    Problem problem = problemFromVerdict(ProblemKind::DataUnknown, {}, VerdictKind::Data, wording);
-    problem.title = Message::tr("State of the data unknown");
-    problem.wording = wording;
-    return problem;
-}
 } // namespace
 
 DataHealth dataHealthOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &replication,
@@ -345,48 +316,17 @@ DataHealth dataHealthOf(const ClusterSnapshot &snapshot, const QList<Replication
     addNewerWritesProblems(health.problems, snapshot);
     if (!replication.isEmpty())
         health.good = inSyncVerdict(replication);
-    else if (const std::optional<Verdict> ofJobs = replicationJobsVerdict(jobs, snapshot))
-        health.good = *ofJobs;
+    else if (!jobs.isEmpty())
+        health.good = currentReplicasVerdict(jobs, snapshot);
     else if (!hasNoReplication(snapshot))
-        health.problems.prepend(unknownReplicationProblem());
+        health.problems.prepend({.kind = ProblemKind::DataUnknown,
+                                 .consequence = Message::tr("no replicated resource found")});
     return health;
-}
-
-Problems repairProblems(const QList<RepairNotice> &notices, const ClusterSnapshot &snapshot)
-{
-    Problems problems;
-    for (const RepairNotice &notice : notices) {
-        Problem problem = problemFromVerdict(ProblemKind::RepairNotice, notice.resource.text(),
-                                             VerdictKind::Data, notice.verdict);
-        problem.specificCode = notice.findingId();
-        problem.node = notice.node;
-        problem.resource = notice.resource;
-        problem.guest = notice.guest;
-        if (notice.kind == NoticeKind::Unreadable)
-            problem.subject = notice.node.text();
-        else
-            problem.remedy = Remedy::RepairSplitBrain;
-        if (notice.kind == NoticeKind::Unfinished)
-            problem.kind = ProblemKind::RepairUnfinished;
-        if (notice.kind == NoticeKind::SavedCopy)
-            problem.kind = ProblemKind::SavedCopy;
-        if (notice.guest > 0)
-            problem.subject = QString::number(notice.guest);
-        // Guests stay stopped until the user decides.
-        if (notice.kind == NoticeKind::Unfinished || waitsForSavedCopy(notice.guest, snapshot)) {
-            problem.summary = problem.title;
-            problem.nextStep = problem.consequence;
-        }
-        problems << problem;
-    }
-    return problems;
 }
 
 Verdict resourceVerdict(const ReplicationView &resource)
 {
-    return {resource.state,
-            Message::tr("%1: %2", {resource.name.text(), MessageList{resource.summary}}),
-            syncReason(resource), resource.evidence};
+    return verdictOf(resourceProblem(resource, ProblemKind::OutOfSync));
 }
 
 bool hasLostDisk(const ReplicationView &resource)

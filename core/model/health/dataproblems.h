@@ -4,7 +4,6 @@
 
 #include "core/model/health/divergence.h"
 #include "core/model/health/problem.h"
-#include "core/model/health/repairnotices.h"
 #include "core/model/health/replication.h"
 
 namespace Core
@@ -17,8 +16,6 @@ struct DataHealth {
 
 DataHealth dataHealthOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &replication,
                         const QList<Apart> &apart);
-
-Problems repairProblems(const QList<RepairNotice> &notices, const ClusterSnapshot &snapshot);
 
 Verdict resourceVerdict(const ReplicationView &resource);
 bool hasLostDisk(const ReplicationView &resource);

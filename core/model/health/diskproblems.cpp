@@ -5,7 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 
 #include <algorithm>
 
@@ -73,7 +73,6 @@ Problem smartProblem(const Machine &node, const SmartDisk &disk, const char *tit
                                 node.name.text()};
     return {.kind = ProblemKind::DiskFailing,
             .subject = (hasSerial ? disk.serial : disk.name) + onNode,
-            .verdict = VerdictKind::Data,
             .title = message(title, names),
             .consequence = consequence,
             .evidence = {node.smart.evidence},
@@ -84,15 +83,12 @@ Problem smartProblem(const Machine &node, const SmartDisk &disk, const char *tit
 
 Problem uncheckedDisksAdvice(const Machine &node, const Message &reason)
 {
-    return {.kind = ProblemKind::DiskFailing,
+    return {.kind = ProblemKind::DiskUnchecked,
             .subject = node.name.text(),
-            .state = VerdictState::Ok,
-            .title = Message::tr("SMART status unknown on %1", {node.name.text()}),
             .consequence = reason,
             .evidence = {node.smart.evidence},
             .nextStep = Message::tr("Run “smartctl -H” on each disk of %1", {node.name.text()}),
-            .node = node.name,
-            .specificCode = u"disk.unchecked"_s};
+            .node = node.name};
 }
 } // namespace
 
@@ -102,13 +98,8 @@ Problems poolProblems(QList<PoolStatus> pools)
     Problems problems;
     for (const PoolStatus &status : std::as_const(pools)) {
         for (const PoolFault &fault : status.faults) {
-            Problem problem = problemFromVerdict(ProblemKind::Pool,
-                                                 status.pool.name + u'@' + status.node.text(),
-                                                 VerdictKind::Data, fault.verdict);
-            problem.specificCode = u"pool."_s + word(fault.state);
-            problem.node = status.node;
+            Problem problem = poolProblem(status, fault);
             problem.nextStep = nextStepForPool(fault.state, {status.pool.name, status.node.text()});
-            problem.isPassing = fault.state == PoolState::Resilvering;
             if (fault.state == PoolState::Degraded && status.report
                 && needsDiskReplacement(*status.report)) {
                 problem.remedy = Remedy::ReplaceDisk;
@@ -130,10 +121,10 @@ void adviseFailoverFromLostPools(Problems &problems, const QList<Prediction> &fa
                 && other.evidence.contains(problem.evidence.value(0));
         };
         const auto isBadPoolOfPeer = [&problem](const Problem &other) {
-            return other.kind == ProblemKind::Pool && other.state == VerdictState::Bad
+            return isPoolProblem(other.kind) && other.state == VerdictState::Bad
                 && other.node != problem.node;
         };
-        if (problem.specificCode != "pool.unavailable"_L1
+        if (problem.kind != ProblemKind::PoolUnavailable
             || std::ranges::none_of(std::as_const(problems), isBlockedByPool)
             || std::ranges::any_of(std::as_const(problems), isBadPoolOfPeer)
             || !wouldHaGuestsRestart(problem.node, failures))
@@ -163,7 +154,7 @@ Problems unbootableDiskProblems(const ClusterSnapshot &snapshot)
         for (const ZfsPoolReport &pool : node.reported) {
             for (const QString &disk : pool.unbootableDisks) {
                 Problem problem = makeProblem(
-                    u"disk.unbootable"_s, disk + u'@' + name,
+                    ProblemKind::DiskUnbootable, disk + u'@' + name,
                     Message::tr("it belongs to %1, but has no registered boot partition, so %2 "
                                 "cannot start from it if another disk fails",
                                 {pool.name, name}),

@@ -5,7 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/prediction/drbd9survival.h"
 
 namespace Core
@@ -32,7 +32,7 @@ Problems drbdQuorumProblems(const ClusterSnapshot &snapshot)
             if (lacksTiebreaker(node.machine, side, snapshot)
                 && !firstWith(problems, &Problem::subject, side.name.text()))
                 problems << makeProblem(
-                    u"drbd.tiebreaker"_s, side.name.text(),
+                    ProblemKind::NoTiebreaker, side.name.text(),
                     Message::tr("the loss of either node, or of their link, would block its I/O"),
                     node.evidence);
             const bool isListedAsSuspended
@@ -43,8 +43,6 @@ Problems drbdQuorumProblems(const ClusterSnapshot &snapshot)
             problems << Problem{
                 .kind = ProblemKind::IoSuspended,
                 .subject = name + u'@' + node.machine.name.text(),
-                .verdict = VerdictKind::Service,
-                .state = VerdictState::Bad,
                 .title = Message::tr("No DRBD quorum for %1", {name}),
                 .consequence
                 = Message::tr("DRBD blocks all reads and writes on %1", {node.machine.name.text()}),
@@ -68,7 +66,7 @@ std::optional<Problem> singleCopyProblem(const ReplicationView &view,
     const DrbdStatus *peer = freshFact(snapshot, peerOf(snapshot, holder), &Machine::drbd);
     if (!peer || !firstWith(peer->clients, &DrbdResource::name, view.sides.first().name))
         return std::nullopt;
-    Problem problem = makeProblem(u"replication.singleCopy"_s, view.name.text(),
+    Problem problem = makeProblem(ProblemKind::SingleCopy, view.name.text(),
                                   Message::tr("only %1 has a disk for it", {holder.text()}),
                                   view.evidence.value(0));
     problem.resource = view.name;

@@ -27,10 +27,10 @@ QString valueOf(const DrbdResourceConfig &resource, const char *key)
 }
 
 // The first argument is the resource.
-Problem drbdRuleProblem(const char *code, const char *text, const QList<Argument> &arguments,
+Problem drbdRuleProblem(ProblemKind kind, const char *text, const QList<Argument> &arguments,
                         const EvidenceRef &evidence)
 {
-    Problem problem = makeProblem(QString::fromLatin1(code), std::get<QString>(arguments.first()),
+    Problem problem = makeProblem(kind, std::get<QString>(arguments.first()),
                                   message(text, arguments), evidence);
     if (problem.statusEntry)
         problem.statusEntry->source = problem.code();
@@ -53,26 +53,26 @@ QList<DrbdResourceConfig> resourcesConfiguredByHand(const DrbdConfig &config)
 void checkDrbdResourceConfig(Problems &problems, const DrbdResourceConfig &resource,
                              const EvidenceRef &evidence, bool isManaged)
 {
-    const auto find = [&](const char *id, const char *text, const QList<Argument> &more = {}) {
-        problems << drbdRuleProblem(id, text, QList<Argument>{resource.name.text()} + more,
+    const auto find = [&](ProblemKind kind, const char *text, const QList<Argument> &more = {}) {
+        problems << drbdRuleProblem(kind, text, QList<Argument>{resource.name.text()} + more,
                                     evidence);
     };
     if (allowsDualPrimary(resource) && !fencesPeer(resource))
-        find("C20",
+        find(ProblemKind::NoDrbdFencing,
              QT_TRANSLATE_NOOP("Core",
                                "%1 allows dual-primary without DRBD fencing, so both nodes keep "
                                "writing if the replication link fails. Use fencing "
                                "resource-and-stonith with a tested fence-peer handler"));
     const QString protocol = valueOf(resource, "net/protocol");
     if (allowsDualPrimary(resource) && !protocol.isEmpty() && protocol != QStringLiteral("C"))
-        find("C21",
+        find(ProblemKind::UnsafeProtocol,
              QT_TRANSLATE_NOOP("Core",
                                "%1 allows dual-primary with protocol %2. Only protocol C keeps "
                                "both copies identical"),
              {protocol});
     const QString policy = valueOf(resource, "net/after-sb-2pri");
     if (!policy.isEmpty() && policy != QStringLiteral("disconnect"))
-        find("C22",
+        find(ProblemKind::DiscardingPolicy,
              QT_TRANSLATE_NOOP("Core",
                                "%1 resolves a dual-primary split brain automatically "
                                "(after-sb-2pri %2). Writes are discarded without confirmation"),
@@ -80,7 +80,7 @@ void checkDrbdResourceConfig(Problems &problems, const DrbdResourceConfig &resou
     // Never advise a finite timeout: it could start one side alone on the older copy.
     const QString wait = valueOf(resource, "startup/wfc-timeout");
     if (!isManaged && (wait.isEmpty() || wait == QStringLiteral("0")))
-        find("C23",
+        find(ProblemKind::EndlessBootWait,
              QT_TRANSLATE_NOOP(
                  "Core",
                  "A node that boots alone will wait indefinitely for its DRBD peer on resource %1. "
@@ -106,7 +106,7 @@ void checkMachineDrbdConfig(Problems &problems, const NodeFact<DrbdConfig> &node
     if (resources.size() == 1 && allowsDualPrimary(resources.first())
         && doBothNodesRunGuests(snapshot))
         problems << drbdRuleProblem(
-            "C24",
+            ProblemKind::OneResourceForBothNodes,
             QT_TRANSLATE_NOOP("Core",
                               "%1 is the only resource and guests run on both nodes, so any "
                               "split-brain recovery loses writes. Use one resource per node"),
@@ -131,7 +131,8 @@ void checkConfigDifferences(Problems &problems, const NodeFact<DrbdConfig> &a,
             && settingValues(resource) == settingValues(*other))
             continue;
         problems << drbdRuleProblem(
-            "drbd.differs", QT_TRANSLATE_NOOP("Core", "%1 is configured differently on %2 and %3"),
+            ProblemKind::DrbdSettingsDiffer,
+            QT_TRANSLATE_NOOP("Core", "%1 is configured differently on %2 and %3"),
             {resource.name.text(), a.machine.name.text(), b.machine.name.text()}, a.evidence);
         problems.last().evidence << b.evidence;
     }

@@ -86,7 +86,6 @@ Problem cannotFailOverProblem(const GuestFate &fate, const GuestView &guest,
 {
     return {.kind = ProblemKind::GuestCannotFailOver,
             .subject = shortGuestName(guest.id, guest.name),
-            .verdict = VerdictKind::Failover,
             .state = stateOf(fate.fate),
             .title = fate.fate == Fate::StaysDown
                 ? Message::tr("%1 cannot fail over", {fate.name})
@@ -128,18 +127,18 @@ Problems problemsOfPrediction(const Prediction &prediction, const QList<GuestVie
         hasSharedCause = hasSharedCause || !guestRequirement || hasUnmetSharedRequirement(fate);
     }
     const Consequence *cause = causeOf(prediction);
-    const Verdict wording{prediction.state, notSurvivedText(prediction), cause->text,
-                          cause->evidence};
     if (hasSharedCause || !firstWith(problems, &Problem::state, prediction.state)) {
-        problems.prepend(problemFromVerdict(ProblemKind::NoFailover, failedPartOf(prediction),
-                                            VerdictKind::Failover, wording));
-        problems.first().unmet = unmetClusterRequirements(prediction);
-        problems.first().nextStep = stepsToSurvive(prediction);
+        problems.prepend({.kind = ProblemKind::NoFailover,
+                          .subject = failedPartOf(prediction),
+                          .state = prediction.state,
+                          .title = notSurvivedText(prediction),
+                          .consequence = cause->text,
+                          .evidence = cause->evidence,
+                          .nextStep = stepsToSurvive(prediction),
+                          .unmet = unmetClusterRequirements(prediction)});
         if (prediction.failures.value(0).kind == FailureKind::ReplicationLink)
             offerMigration(problems.first(), cause->guests, guests);
     }
-    for (Problem &problem : problems)
-        problem.wording = wording;
     return problems;
 }
 
@@ -150,14 +149,13 @@ bool isMigrating(const GuestView &guest)
         || (guest.service && guest.service->state == ServiceState::Migrating);
 }
 
-Problem unknownFailoverProblem(const Verdict &wording, const QList<GuestView> &guests)
+Problem unknownFailoverProblem(const Message &why, const QList<EvidenceRef> &evidence,
+                               const QList<GuestView> &guests)
 {
-    Problem problem
-        = problemFromVerdict(ProblemKind::FailoverUnknown, {}, VerdictKind::Failover, wording);
-    problem.title = Message::tr("Failover cannot be checked");
-    problem.wording = wording;
-    problem.isPassing = std::ranges::any_of(guests, isMigrating);
-    return problem;
+    return {.kind = ProblemKind::FailoverUnknown,
+            .consequence = why,
+            .evidence = evidence,
+            .isPassing = std::ranges::any_of(guests, isMigrating)};
 }
 } // namespace
 
@@ -167,7 +165,7 @@ Problems failoverProblems(const QList<Prediction> &failures, const Verdict &verd
     if (verdict.state == VerdictState::Ok)
         return {};
     if (verdict.state == VerdictState::Unknown)
-        return {unknownFailoverProblem(verdict, guests)};
+        return {unknownFailoverProblem(verdict.reason, verdict.evidence, guests)};
     Problems problems;
     QSet<QString> listed;
     for (const VerdictState state : {VerdictState::Bad, VerdictState::Warning}) {
@@ -182,10 +180,12 @@ Problems failoverProblems(const QList<Prediction> &failures, const Verdict &verd
         }
     }
     if (problems.isEmpty()) // every failure is survived, but no guest is protected
-        return {problemFromVerdict(ProblemKind::NoHaGuest, {}, VerdictKind::Failover, verdict)};
+        return {{.kind = ProblemKind::NoHaGuest,
+                 .consequence = verdict.reason,
+                 .evidence = verdict.evidence}};
     if (const Prediction *unknown = firstWith(failures, &Prediction::state, VerdictState::Unknown))
-        problems << unknownFailoverProblem(
-            unknownStateVerdict(causeOf(*unknown)->text, causeOf(*unknown)->evidence), guests);
+        problems << unknownFailoverProblem(causeOf(*unknown)->text, causeOf(*unknown)->evidence,
+                                           guests);
     return problems;
 }
 
@@ -195,8 +195,8 @@ Problems designRiskProblems(const QList<Prediction> &risks)
     for (const Prediction &risk : risks) {
         Problem problem{.kind = ProblemKind::DesignRisk,
                         .subject = riskId(risk.failures),
-                        .state = VerdictState::Ok,
-                        .title = Message::tr("Design risk: %1", {MessageList{sentenceOf(risk)}}),
+                        .title
+                        = problemTitle(ProblemKind::DesignRisk, {MessageList{sentenceOf(risk)}}),
                         .consequence = outcomeSummary(risk),
                         .evidence = causeOf(risk)->evidence};
         if (risk.accepted)

@@ -21,7 +21,6 @@ Problem uncheckedSettingProblem(const GuestView &guest, const Misfit &misfit, co
             .subject = settingId(guest.id, misfit.key),
             .verdict
             = misfit.effect == FitEffect::Accepted ? VerdictKind::None : VerdictKind::Failover,
-            .state = VerdictState::Unknown,
             .title = Message::tr("Unchecked setting of %1: %2", {name, misfit.key}),
             .consequence
             = Message::tr("Binôme cannot check whether this setting works on %1", {peer.text()}),
@@ -29,16 +28,14 @@ Problem uncheckedSettingProblem(const GuestView &guest, const Misfit &misfit, co
             .nextStep = Message::tr("Check it yourself, then accept this problem. Failover then "
                                     "counts the setting as checked"),
             .guest = guest.id,
-            .wording = unknownStateVerdict(Message::tr("%1: %2", {name, MessageList{misfit.why}}),
-                                           {misfit.evidence})};
+            .cause = Message::tr("%1: %2", {name, MessageList{misfit.why}})};
 }
 
 Problem optionalDeviceProblem(const GuestView &guest, const Misfit &misfit)
 {
     return {.kind = ProblemKind::OptionalDevice,
             .subject = QString::number(guest.id),
-            .state = VerdictState::Ok,
-            .title = Message::tr("%1 would lose a device", {longGuestName(guest.id, guest.name)}),
+            .name = longGuestName(guest.id, guest.name),
             .consequence = misfit.why,
             .evidence = {misfit.evidence},
             .nextStep = Message::tr("If the guest needs the device, connect one to each node"),
@@ -62,8 +59,7 @@ Problems mixedReleaseProblems(const ClusterSnapshot &snapshot)
         const NodeName &older = isFirstOlder ? first : second;
         return {Problem{
             .kind = ProblemKind::MixedReleases,
-            .state = VerdictState::Ok,
-            .title = Message::tr("Different %1 releases", {product}),
+            .title = problemTitle(ProblemKind::MixedReleases, {product}),
             .consequence
             = Message::tr("%1 has %2, and %3 has %4. A migration to the older release can fail",
                           {first.text(), a->*version, second.text(), b->*version}),

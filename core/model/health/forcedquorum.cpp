@@ -51,7 +51,7 @@ void offerVotesAfterForcedQuorum(Problems &problems, const ClusterSnapshot &snap
             && !isQuorumForced(machine);
     });
     for (Problem &problem : problems) {
-        if (!node || problem.specificCode != u"corosync.thirdvote")
+        if (!node || problem.kind != ProblemKind::NoThirdVote)
             continue;
         problem.remedy = Remedy::RestoreVotes;
         problem.node = node->name;
@@ -68,8 +68,7 @@ std::optional<Problem> forcedQuorumProblem(const ClusterSnapshot &snapshot)
     return Problem{
         .kind = ProblemKind::QuorumForced,
         .subject = node->name.text(),
-        .verdict = VerdictKind::Failover,
-        .title = Message::tr("Quorum is forced on %1", names.first(1)),
+        .title = problemTitle(ProblemKind::QuorumForced, names.first(1)),
         .consequence = Message::tr("nothing prevents a split brain"),
         .evidence = {node->corosync.evidence},
         .summary

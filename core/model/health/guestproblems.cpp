@@ -44,14 +44,11 @@ Message guestServiceReason(const GuestView &guest, const ClusterSnapshot &snapsh
     return Message::tr("%1 reports %2", {kindOf(snapshot).words().haManager, word(*guest.service)});
 }
 
-Problem makeGuestProblem(ProblemKind kind, const GuestView &guest, VerdictState state,
-                         const char *title, Message consequence)
+Problem makeGuestProblem(ProblemKind kind, const GuestView &guest, Message consequence)
 {
     Problem problem{.kind = kind,
                     .subject = shortGuestName(guest.id, guest.name),
-                    .verdict = VerdictKind::Service,
-                    .state = state,
-                    .title = message(title, {guestLabel(guest)}),
+                    .name = guestLabel(guest),
                     .consequence = std::move(consequence),
                     .evidence = guest.evidence,
                     .node = guest.hosts.value(0, guest.downWithNode),
@@ -61,43 +58,10 @@ Problem makeGuestProblem(ProblemKind kind, const GuestView &guest, VerdictState 
     return problem;
 }
 
-// Guests with the same problem. The verdict counts and names all of them, not only the first.
-class GuestGroup
-{
-public:
-    explicit GuestGroup(const char *several) : m_several(several) { }
-
-    void add(const GuestView &guest, const Problem &problem)
-    {
-        m_problems << problem;
-        m_labels << guestLabel(guest);
-    }
-
-    Problems problems() const
-    {
-        if (m_problems.size() < 2)
-            return m_problems;
-        Verdict wording{.headline = message(m_several, {}, int(m_problems.size())),
-                        .reason = message("%1", {shortList(m_labels)})};
-        for (const Problem &problem : m_problems)
-            wording.evidence << problem.evidence;
-        Problems all = m_problems;
-        for (Problem &problem : all)
-            problem.wording = wording;
-        return all;
-    }
-
-private:
-    const char *m_several;
-    Problems m_problems;
-    QStringList m_labels;
-};
-
 Problem runsTwiceProblem(const GuestView &guest)
 {
     Problem problem = makeGuestProblem(
-        ProblemKind::RunsTwice, guest, VerdictState::Bad,
-        QT_TRANSLATE_NOOP("Core", "Guest %1 running on both nodes"),
+        ProblemKind::RunsTwice, guest,
         Message::tr("two instances are running and no migration is in progress"));
     problem.summary
         = Message::tr("Guest %1 is running on both %2 and %3: both instances write to its disk",
@@ -116,8 +80,7 @@ bool isHaltedUnintentionally(const GuestView &guest)
 
 Problem haltedGuestProblem(const GuestView &guest)
 {
-    return makeGuestProblem(ProblemKind::GuestPaused, guest, VerdictState::Bad,
-                            QT_TRANSLATE_NOOP("Core", "Guest %1 is paused"),
+    return makeGuestProblem(ProblemKind::GuestPaused, guest,
                             guest.state == GuestState::IoError
                                 ? Message::tr("its disk reported an error")
                                 : Message::tr("it is not responding"));
@@ -140,12 +103,12 @@ bool hasFailed(const GuestView &guest)
 Problem stoppedGuestProblem(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
     const bool failed = hasFailed(guest);
-    Problem problem = makeGuestProblem(
-        failed ? ProblemKind::GuestFailed : ProblemKind::GuestDown, guest,
-        guest.offByCommand && !failed ? VerdictState::Warning : VerdictState::Bad,
-        usesResourceTerms(snapshot) ? QT_TRANSLATE_NOOP("Core", "Resource %1 is not running")
-                                    : QT_TRANSLATE_NOOP("Core", "Guest %1 is not running"),
-        guestServiceReason(guest, snapshot));
+    Problem problem = makeGuestProblem(failed ? ProblemKind::GuestFailed : ProblemKind::GuestDown,
+                                       guest, guestServiceReason(guest, snapshot));
+    if (guest.offByCommand && !failed)
+        problem.state = VerdictState::Warning;
+    if (usesResourceTerms(snapshot))
+        problem.title = Message::tr("Resource %1 is not running", {problem.name});
     problem.nextStep = failed ? Message::tr("Fix the cause, then reset its HA state")
                               : Message::tr("Find the cause in its log, then start it");
     if (waitsForSavedCopy(guest.id, snapshot)) {
@@ -185,11 +148,11 @@ Problem unknownGuestProblem(const GuestView &guest, const ClusterSnapshot &snaps
 {
     const NodeName owner = guest.service ? guest.service->owner.value_or(NodeName()) : NodeName();
     Problem problem = makeGuestProblem(
-        ProblemKind::GuestUnknown, guest, VerdictState::Unknown,
-        usesResourceTerms(snapshot) ? QT_TRANSLATE_NOOP("Core", "Resource %1: state unknown")
-                                    : QT_TRANSLATE_NOOP("Core", "Guest %1: state unknown"),
+        ProblemKind::GuestUnknown, guest,
         guest.ownerLost ? Message::tr("its node %1 is unreachable", {owner.text()})
                         : guestServiceReason(guest, snapshot));
+    if (usesResourceTerms(snapshot))
+        problem.title = Message::tr("Resource %1: state unknown", {problem.name});
     problem.node = {}; // any node that does not report may be running it
     return problem;
 }
@@ -197,31 +160,34 @@ Problem unknownGuestProblem(const GuestView &guest, const ClusterSnapshot &snaps
 // The guest has a process, but no source reports whether that process is executing.
 Problem unknownRunStateProblem(const GuestView &guest)
 {
-    return makeGuestProblem(
-        ProblemKind::GuestUnknown, guest, VerdictState::Unknown,
-        QT_TRANSLATE_NOOP("Core", "Guest %1 may be paused"),
+    Problem problem = makeGuestProblem(
+        ProblemKind::GuestUnknown, guest,
         Message::tr(
             "pvestatd on %1 has stopped reporting, possibly because a storage is not responding",
             {guest.hosts.constFirst().text()}));
+    problem.title = Message::tr("Guest %1 may be paused", {problem.name});
+    return problem;
+}
+
+Problem unknownLocationProblem(const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    Problem problem
+        = makeGuestProblem(ProblemKind::GuestUnknown, guest, mayRunTwiceReason(guest, snapshot));
+    problem.title = Message::tr("%1: location unknown", {problem.name});
+    return problem;
 }
 
 Problem frozenGuestProblem(const GuestView &guest)
 {
-    Problem problem = makeGuestProblem(ProblemKind::GuestFrozen, guest, VerdictState::Warning,
-                                       QT_TRANSLATE_NOOP("Core", "Guest %1 is frozen"),
+    Problem problem = makeGuestProblem(ProblemKind::GuestFrozen, guest,
                                        Message::tr("it will not be recovered if its node fails"));
     problem.remedy = Remedy::Unfreeze;
     return problem;
 }
 
-Problem unknownServiceProblem(const Message &reason, const QList<EvidenceRef> &evidence = {})
+Problem unknownServiceProblem(const Message &reason, const EvidenceRef &evidence = {})
 {
-    const Verdict wording = unknownStateVerdict(reason, evidence);
-    Problem problem
-        = problemFromVerdict(ProblemKind::ServiceUnknown, {}, VerdictKind::Service, wording);
-    problem.title = Message::tr("State of the guests unknown");
-    problem.wording = wording;
-    return problem;
+    return makeProblem(ProblemKind::ServiceUnknown, {}, reason, evidence);
 }
 
 template <typename Test> bool anyReachableNode(const ClusterSnapshot &snapshot, Test test)
@@ -233,38 +199,29 @@ template <typename Test> bool anyReachableNode(const ClusterSnapshot &snapshot, 
 
 Problems problemsOfEachGuest(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
 {
-    const bool resources = usesResourceTerms(snapshot);
-    GuestGroup halted(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) are paused"));
-    GuestGroup unwatched(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) may be paused"));
-    GuestGroup stopped(resources ? QT_TRANSLATE_N_NOOP("Core", "%n resource(s) not running")
-                                 : QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running"));
-    GuestGroup unknownGuests(resources
-                                 ? QT_TRANSLATE_N_NOOP("Core", "State of %n resource(s) unknown")
-                                 : QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown"));
+    Problems halted;
+    Problems stopped;
+    Problems unknown;
     Problems doubled;
     Problems frozen;
-    Problems doubtful;
     for (const GuestView &guest : guests) {
         if (guest.service && guest.service->frozen)
             frozen << frozenGuestProblem(guest);
         if (runsTwice(guest))
             doubled << runsTwiceProblem(guest);
         else if (isHaltedUnintentionally(guest))
-            halted.add(guest, haltedGuestProblem(guest));
+            halted << haltedGuestProblem(guest);
         else if (isMissing(guest, snapshot)
                  && (guest.state == GuestState::Stopped || hasFailed(guest)))
-            stopped.add(guest, stoppedGuestProblem(guest, snapshot));
+            stopped << stoppedGuestProblem(guest, snapshot);
         else if (isMissing(guest, snapshot))
-            unknownGuests.add(guest, unknownGuestProblem(guest, snapshot));
+            unknown << unknownGuestProblem(guest, snapshot);
         else if (!guest.hosts.isEmpty() && guest.state == GuestState::Unknown)
-            unwatched.add(guest, unknownRunStateProblem(guest));
+            unknown << unknownRunStateProblem(guest);
         else if (guest.mayRunTwice)
-            doubtful << makeGuestProblem(ProblemKind::GuestUnknown, guest, VerdictState::Unknown,
-                                         QT_TRANSLATE_NOOP("Core", "%1: location unknown"),
-                                         mayRunTwiceReason(guest, snapshot));
+            unknown << unknownLocationProblem(guest, snapshot);
     }
-    return doubled + halted.problems() + frozen + unwatched.problems()
-        + withFailureSummary(stopped.problems(), snapshot) + unknownGuests.problems() + doubtful;
+    return doubled + halted + frozen + withFailureSummary(stopped, snapshot) + unknown;
 }
 
 // Pacemaker reports the resources of all nodes.
@@ -318,9 +275,7 @@ Problems suspendedResourceProblems(const QList<ReplicationView> &replication,
                 continue;
             problems << Problem{.kind = ProblemKind::IoSuspended,
                                 .subject = view.name.text() + u'@' + node.text(),
-                                .verdict = VerdictKind::Service,
-                                .state = VerdictState::Bad,
-                                .title = Message::tr("I/O suspended on %1", {view.name.text()}),
+                                .name = view.name.text(),
                                 .consequence = suspensionText(node, guests),
                                 .evidence = {evidenceOf(machine, side)},
                                 .node = node,
@@ -380,7 +335,7 @@ Problems guestProblems(const QList<GuestView> &guests, const ClusterSnapshot &sn
     // A lost node is reported separately, and must not hide that its guests were recovered.
     else if (unlisted && isMachineReachable(*unlisted))
         problems << unknownServiceProblem(missingGuestListText(*unlisted),
-                                          {unlisted->running.evidence});
+                                          unlisted->running.evidence);
     return problems;
 }
 
@@ -388,21 +343,20 @@ Problems blockedStorageProblems(const QList<GuestView> &guests,
                                 const QList<ReplicationView> &replication,
                                 const ClusterSnapshot &snapshot)
 {
-    GuestGroup blocked(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) cannot reach their disks"));
+    Problems blocked;
     for (const GuestView &guest : guests) {
         const Machine &host = machineOf(snapshot, guest.hosts.value(0));
         const QString pool = unavailablePoolOf(guest.id, host);
         if (pool.isEmpty())
             continue;
         Problem problem = makeGuestProblem(
-            ProblemKind::GuestBlocked, guest, VerdictState::Bad,
-            QT_TRANSLATE_NOOP("Core", "Guest %1 cannot reach its disk"),
+            ProblemKind::GuestBlocked, guest,
             Message::tr("pool %1 is not available on %2", {pool, host.name.text()}));
         problem.evidence = {host.zfsPools.evidence};
-        blocked.add(guest, problem);
+        blocked << problem;
     }
     return suspendedResourceProblems(replication, guests, snapshot) + drbdQuorumProblems(snapshot)
-        + blocked.problems();
+        + blocked;
 }
 
 Verdict okServiceVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)

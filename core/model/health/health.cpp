@@ -26,7 +26,7 @@ std::optional<Problem> urgentProblem(const ClusterSnapshot &snapshot, const QDat
 
 Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
 {
-    return worstProblemVerdict(guestProblems(guests, snapshot) + lostQuorumProblems(snapshot, {}),
-                               VerdictKind::Service, okServiceVerdict(guests, snapshot));
+    return serviceVerdict(guestProblems(guests, snapshot) + lostQuorumProblems(snapshot, {}),
+                          okServiceVerdict(guests, snapshot), snapshot);
 }
 } // namespace Core

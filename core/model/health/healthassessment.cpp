@@ -30,37 +30,13 @@
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/nextfailure.h"
 
+#include "core/model/health/repairnotices.h"
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace Core
 {
-namespace
-{
-// Jobs, pools and repairs fail independently, so the reason lists those not in the headline.
-Verdict withOtherDataProblems(Verdict data, const Problems &problems)
-{
-    using enum ProblemKind;
-    constexpr std::array independent{
-        Replica,          Pool,      DiskFailing, ProblemKind::NodeStorage,
-        RepairUnfinished, SavedCopy, RepairNotice};
-    MessageList named{data.headline};
-    for (const Problem &problem : problems) {
-        const Message &headline = problem.wording ? problem.wording->headline : problem.title;
-        if (std::ranges::count(independent, problem.kind) == 0
-            || problem.verdict != VerdictKind::Data || named.contains(headline))
-            continue;
-        named << headline;
-        data.reason = data.reason.isEmpty()
-            ? headline
-            : message("%1 · %2", {MessageList{data.reason}, MessageList{headline}});
-        addEvidence(data.evidence, problem.evidence);
-    }
-    return data;
-}
-} // namespace
-
 HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
     : m_guests(guestsOf(snapshot)), m_replication(replicationOf(snapshot)),
       m_apart(disconnectedResources(snapshot)),
@@ -96,33 +72,26 @@ void HealthAssessment::advance(const ClusterSnapshot &before, const ClusterSnaps
 void HealthAssessment::findOtherProblems(const ClusterSnapshot &snapshot)
 {
     const ClusterKind &kind = kindOf(snapshot);
-    const QList<RepairNotice> notices = repairNotices(snapshot);
     const DataHealth data = dataHealthOf(snapshot, m_replication, m_apart);
     m_goodService = kind.okServiceVerdict(okServiceVerdict(m_guests, snapshot), snapshot);
     m_goodData = data.good;
     m_otherProblems = kind.problems(snapshot) + m_fitProblems
         + blockedStorageProblems(m_guests, m_replication, snapshot) + data.problems
-        + repairProblems(notices, snapshot) + clusterProblems(snapshot)
-        + maintenanceProblems(snapshot) + designRiskProblems(m_risks) + checkProblems(snapshot)
-        + nodeStorageProblems(snapshot) + savedWritesProblems(snapshot)
-        + unbootableDiskProblems(snapshot) + nodeDifferenceProblems(snapshot);
-}
-
-// Unchecked settings have their own problems, and must not hide another missing fact.
-Problems HealthAssessment::predictedProblems(const Verdict &predicted, const AgeOf &age) const
-{
-    if (m_failuresIfAccepted.isEmpty())
-        return failoverProblems(m_failures, predicted, m_guests);
-    return failoverProblems(m_failuresIfAccepted, failoverVerdict(m_failuresIfAccepted, age),
-                            m_guests);
+        + repairNotices(snapshot) + clusterProblems(snapshot) + maintenanceProblems(snapshot)
+        + designRiskProblems(m_risks) + checkProblems(snapshot) + nodeStorageProblems(snapshot)
+        + savedWritesProblems(snapshot) + unbootableDiskProblems(snapshot)
+        + nodeDifferenceProblems(snapshot);
 }
 
 Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthContext &context) const
 {
-    const Verdict predicted = failoverVerdict(m_failures, context.age, openRiskCount(m_risks));
+    // Unchecked settings have their own problems, and must not hide another missing fact.
+    const QList<Prediction> &failures
+        = m_failuresIfAccepted.isEmpty() ? m_failures : m_failuresIfAccepted;
+    const Verdict predicted = failoverVerdict(failures, context.age, openRiskCount(m_risks));
     Problems problems = m_guestProblems + lostQuorumProblems(snapshot, context.now)
-        + predictedProblems(predicted, context.age) + nodeProblems(snapshot, m_guests, context.now)
-        + m_otherProblems + context.remembered;
+        + failoverProblems(failures, predicted, m_guests)
+        + nodeProblems(snapshot, m_guests, context.now) + m_otherProblems + context.remembered;
     keepUnconfirmedProblems(problems, context, snapshot);
     addNetworkLosses(problems, m_guests, snapshot);
     kindOf(snapshot).addCauses(problems, m_guests, snapshot);
@@ -137,10 +106,9 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
         < m_replication.size())
         guardAdvice(problems, m_guests, snapshot);
     applyJobs(problems, snapshot);
-    Health health{.service = worstProblemVerdict(problems, VerdictKind::Service, m_goodService),
-                  .data = withOtherDataProblems(
-                      worstProblemVerdict(problems, VerdictKind::Data, m_goodData), problems),
-                  .nextFailure = worstProblemVerdict(problems, VerdictKind::Failover, predicted),
+    Health health{.service = serviceVerdict(problems, m_goodService, snapshot),
+                  .data = dataVerdict(problems, m_goodData),
+                  .nextFailure = nextFailureVerdict(problems, predicted),
                   .failures = m_failures,
                   .designRisks = m_risks};
     linkProblems(problems);

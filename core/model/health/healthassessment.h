@@ -27,7 +27,6 @@ public:
 
 private:
     void findOtherProblems(const ClusterSnapshot &snapshot);
-    Problems predictedProblems(const Verdict &predicted, const AgeOf &age) const;
 
     QList<GuestView> m_guests;
     QList<ReplicationView> m_replication;

@@ -9,9 +9,9 @@ namespace Core
 {
 namespace
 {
-Finding hostWarning(const char *id, const NodeName &node, Message text)
+Finding hostWarning(ProblemKind kind, const NodeName &node, Message text)
 {
-    return {.id = QString::fromLatin1(id),
+    return {.id = problemCode(kind),
             .severity = Severity::Warning,
             .text = std::move(text),
             .about = node};
@@ -21,12 +21,12 @@ Finding outdatedHandlerFault(const NodeName &node, const QString &handler)
 {
     if (handler.endsWith(u"/binome-crm-handler"))
         return hostWarning(
-            "health.host.handlerRace", node,
+            ProblemKind::HandlerRace, node,
             Message::tr("The DRBD handler on %1 does not prefer the node that runs the guest. If "
                         "the replication link fails, that node may be fenced.",
                         {node.text()}));
     return hostWarning(
-        "health.host.fenceHandler", node,
+        ProblemKind::HandlerTooOld, node,
         Message::tr("The DRBD handler %2 on %1 is too old for this Pacemaker. When the "
                     "peer is lost, it delays writes or the failover for 90 seconds.",
                     {node.text(), handler}));
@@ -40,7 +40,7 @@ QList<Finding> sectorFaults(const NodeName &node, const BackingDisk &disk, const
         for (const BackingDisk &other : host.backingDisks) {
             if (other.minor == disk.minor && other.sectorSize < disk.sectorSize)
                 faults << hostWarning(
-                    "health.host.sectorSize", node,
+                    ProblemKind::SectorSizeUnsuitable, node,
                     Message::tr("The disk of drbd%1 has %2-byte sectors on %3 and %4-byte sectors "
                                 "on %5, so a small write will fail on %3. Detach the disk there, "
                                 "and replace it with one that has %4-byte sectors.",
@@ -54,7 +54,7 @@ QList<Finding> sectorFaults(const NodeName &node, const BackingDisk &disk, const
 
 Finding leasedAddressFinding(const NodeName &node, const QString &address)
 {
-    return hostWarning("health.host.dhcp", node,
+    return hostWarning(ProblemKind::LeasedAddress, node,
                        Message::tr("%1 gets the address %2 from DHCP, and loses this link if the "
                                    "lease changes or expires. Configure it as a static address.",
                                    {node.text(), address}));
@@ -67,23 +67,23 @@ QList<Finding> fixableHostFaults(const HostsByNode &hosts)
         for (const QString &handler : host.outdatedFenceHandlers)
             faults << outdatedHandlerFault(node, handler);
         for (const QString &handler : host.missingFenceHandlers)
-            faults << hostWarning("health.host.missingHandler", node,
+            faults << hostWarning(ProblemKind::HandlerMissing, node,
                                   Message::tr("The DRBD handler %2 is missing on %1. When the peer "
                                               "is lost, writes stay suspended.",
                                               {node.text(), handler}));
         for (const QString &name : host.shadowedInterfaces)
             faults << hostWarning(
-                "health.host.interface", node,
+                ProblemKind::InterfaceShadowed, node,
                 Message::tr("Interface %2 on %1 does not start at boot, because its address is "
                             "configured before the interface is created.",
                             {node.text(), name}));
         if (host.libvirtStopsGuests)
-            faults << hostWarning("health.host.libvirtGuests", node,
+            faults << hostWarning(ProblemKind::LibvirtStopsGuests, node,
                                   Message::tr("When %1 shuts down, libvirt-guests stops its guests "
                                               "before Pacemaker can move them.",
                                               {node.text()}));
         if (!host.unattendedPackages.isEmpty())
-            faults << hostWarning("health.host.unattendedUpgrades", node,
+            faults << hostWarning(ProblemKind::UnattendedUpgrades, node,
                                   Message::tr("unattended-upgrades can restart %1 or its cluster "
                                               "services while guests run there, by upgrading %2.",
                                               {node.text(), host.unattendedPackages.join(u", ")}));
@@ -101,7 +101,7 @@ QList<Finding> manualHostFaults(const HostsByNode &hosts)
             faults << sectorFaults(node, disk, hosts);
         for (const OpenDisk &disk : host.openDisks)
             faults << hostWarning(
-                "health.host.openDisk", node,
+                ProblemKind::DiskOpenElsewhere, node,
                 Message::tr("%2 on %1 holds cluster storage, but %3 has it open for writing. Stop "
                             "that process or remove the disk from its guest, then verify the data.",
                             {node.text(), disk.device, disk.process}));
@@ -126,7 +126,7 @@ Problems hostProblems(const ClusterSnapshot &snapshot)
         hosts.insert(node.machine.name, node.reported);
     Problems problems;
     for (const Finding &fault : hostFindings(hosts))
-        problems << makeProblem(fault.id, fault.about.text(), fault.text,
+        problems << makeProblem(problemKindOf(fault.id), fault.about.text(), fault.text,
                                 machineOf(snapshot, fault.about).hostSettings.evidence);
     return problems;
 }

@@ -83,7 +83,6 @@ Problem unreadableJobProblem(const Job &job, const ClusterSnapshot &snapshot)
 Problem powerFailureProblem(const Job &job, const ClusterSnapshot &snapshot)
 {
     Problem problem = jobProblem(ProblemKind::PowerFailure, job, snapshot);
-    problem.state = VerdictState::Bad;
     problem.summary = problem.title;
     problem.consequence = Message::tr(
         "A power failure was reported. All guests and both nodes are being shut down");
@@ -96,8 +95,6 @@ std::optional<Problem> unknownJobProblem(const Machine &node)
     const QString name = node.name.text();
     Problem problem{.kind = ProblemKind::JobsUnknown,
                     .subject = name,
-                    .state = VerdictState::Unknown,
-                    .title = Message::tr("Jobs not checked on %1", {name}),
                     .evidence = {node.jobs.evidence},
                     .node = node.name};
     if (const std::optional<Error> &error = node.jobs.error) {

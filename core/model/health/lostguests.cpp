@@ -6,7 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/resourceterms.h"
 
 namespace Core
@@ -41,39 +41,6 @@ void nameAsDown(Problems &problems, const GuestView &guest, const ClusterSnapsho
     }
 }
 
-struct GuestsOutOfService {
-    QStringList underHa;
-    QStringList waiting; // outside HA, and last seen running on the lost node
-    QStringList suspended;
-    QStringList neverSeen; // outside HA, on a lost node that this console has never read
-};
-
-Message outOfServiceHeadline(const GuestsOutOfService &out)
-{
-    const Message down
-        = message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) down"), {},
-                  int(out.underHa.size() + out.waiting.size() + out.suspended.size()));
-    if (out.neverSeen.isEmpty())
-        return down;
-    return Message::tr("%1, and possibly %2 more",
-                       {MessageList{down}, qint64(out.neverSeen.size())});
-}
-
-Message othersOutOfServiceText(const GuestsOutOfService &out)
-{
-    Message text;
-    const auto add = [&text](const char *sentence, const QStringList &names) {
-        if (names.isEmpty())
-            return;
-        const Message next = message(sentence, {shortList(names)});
-        text
-            = text.isEmpty() ? next : Message::tr("%1. %2", {MessageList{text}, MessageList{next}});
-    };
-    add(QT_TRANSLATE_NOOP("Core", "Also down, without HA: %1"), out.waiting);
-    add(QT_TRANSLATE_NOOP("Core", "Suspended by DRBD: %1"), out.suspended);
-    add(QT_TRANSLATE_NOOP("Core", "Without HA, and down if they were running: %1"), out.neverSeen);
-    return text;
-}
 } // namespace
 
 bool wasLastSeenOn(const Machine &node, const GuestView &guest)
@@ -104,7 +71,7 @@ void addNetworkLosses(Problems &problems, const QList<GuestView> &guests,
                 names << shortGuestName(guest.id, guest.name);
         }
         Problem loss
-            = makeProblem(u"node.networkLost"_s, contact.subject,
+            = makeProblem(ProblemKind::NetworkLost, contact.subject,
                           Message::tr("SSH and a cluster link are both down. These services stay "
                                       "on %1, and users probably cannot reach them: %2",
                                       {contact.subject, shortList(names, 30)}),
@@ -131,12 +98,12 @@ void countGuestsOfLostNodes(Problems &problems, const QList<GuestView> &guests,
     if (!loss)
         return;
     const Machine &node = machineOf(snapshot, loss->node);
-    GuestsOutOfService out;
+    Outage out;
     for (const GuestView &guest : guests) {
         const QString name = shortGuestName(guest.id, guest.name);
         const bool isUnderHa = guest.highlyAvailable && guest.hosts.isEmpty() && shouldRun(guest);
         if (isUnderHa || (!guest.highlyAvailable && wasLastSeenOn(node, guest))) {
-            (isUnderHa ? out.underHa : out.waiting) << name;
+            (isUnderHa ? out.underHa : out.withoutHa) << name;
             nameAsDown(problems, guest, snapshot);
         } else if (guest.isSuspended) {
             out.suspended << name;
@@ -145,19 +112,8 @@ void countGuestsOfLostNodes(Problems &problems, const QList<GuestView> &guests,
             out.neverSeen << name;
         }
     }
-    const Message others = othersOutOfServiceText(out);
-    if (others.isEmpty())
-        return;
-    const Verdict wording{
-        .headline = outOfServiceHeadline(out),
-        .reason = Message::tr("under HA: %1. %2", {shortList(out.underHa), MessageList{others}}),
-        .evidence = loss->evidence};
-    if (!loss->summary.isEmpty())
+    loss->outage = out;
+    if (const Message others = out.outsideHaText(); !others.isEmpty() && !loss->summary.isEmpty())
         loss->summary = Message::tr("%1. %2", {MessageList{loss->summary}, MessageList{others}});
-    loss->wording = wording;
-    for (Problem &problem : problems) {
-        if (problem.kind == ProblemKind::GuestDown)
-            problem.wording = wording;
-    }
 }
 } // namespace Core

@@ -89,8 +89,7 @@ Problem newerWritesProblem(const FailedOverGuest &writes, const Message &advice)
     const QString oldNode = writes.oldNode.text();
     Problem problem{.kind = ProblemKind::NewerWrites,
                     .subject = QString::number(writes.job.guest),
-                    .verdict = VerdictKind::Data,
-                    .title = Message::tr("Newer writes at risk: %1", {writes.guestName}),
+                    .name = writes.guestName,
                     .consequence
                     = Message::tr("%1 failed over to its replica on %3, so %2 may hold newer "
                                   "writes. The next replication or migration to %2 erases them",
@@ -178,7 +177,7 @@ void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot)
             = isBack || areAllPaused(ofNode) ? Remedy::RestoreNode : Remedy::PauseReplication;
         // The verdict shows the first of its worst problems.
         problems.insert(
-            std::ranges::find(std::as_const(problems), ProblemKind::Replica, &Problem::kind),
+            std::ranges::find_if(std::as_const(problems), isReplicaProblem, &Problem::kind),
             atRisk);
     }
 }

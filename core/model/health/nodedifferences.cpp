@@ -6,7 +6,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/newsystem.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 
 #include <QRegularExpression>
 
@@ -112,13 +112,14 @@ Problems nodeDifferenceProblems(const ClusterSnapshot &snapshot)
             packages << u"%1 (%2)"_s.arg(difference.name, difference.diff().join(u", "));
             continue;
         }
-        problems << makeProblem(u"nodes.differ"_s, difference.name, differenceText(difference));
+        problems << makeProblem(ProblemKind::NodesDiffer, difference.name,
+                                differenceText(difference));
         problems.last().nextStep = Message::tr(
             "Make it the same on both nodes. To see the whole difference, run “binomectl node "
             "CLUSTER compare”");
     }
     if (!packages.isEmpty()) {
-        problems << makeProblem(u"nodes.packages"_s, {},
+        problems << makeProblem(ProblemKind::PackagesDiffer, {},
                                 Message::tr("a live migration to the older versions may fail: %1",
                                             {shortList(packages)}));
         problems.last().nextStep = Message::tr("Update both nodes");

@@ -55,7 +55,7 @@ private:
     bool hasTimeElapsed(const QDateTime &start, std::chrono::milliseconds time) const;
     template <typename Test> MissingGuests findMissingGuests(Test isSelectedGuest) const;
     MissingGuests strandedGuests() const;
-    Problem makeProblem(ProblemKind kind, Message title) const;
+    Problem makeProblem(ProblemKind kind) const;
     Problem withOutage(Problem problem, const MissingGuests &down) const;
     Message expectedRestartText(std::chrono::milliseconds delay) const;
 
@@ -113,12 +113,9 @@ MissingGuests NodeAssessment::strandedGuests() const
     });
 }
 
-Problem NodeAssessment::makeProblem(ProblemKind kind, Message title) const
+Problem NodeAssessment::makeProblem(ProblemKind kind) const
 {
-    Problem problem{.kind = kind,
-                    .subject = m_node.name.text(),
-                    .title = std::move(title),
-                    .node = m_node.name};
+    Problem problem{.kind = kind, .subject = m_node.name.text(), .node = m_node.name};
     if (freshFact(m_peer, m_peer.members))
         problem.evidence << m_peer.members.evidence;
     if (!isMachineReachable(m_node) && m_node.contact.since)
@@ -133,13 +130,7 @@ Problem NodeAssessment::withOutage(Problem problem, const MissingGuests &down) c
     if (down.count == 0)
         return problem;
     problem.verdict = VerdictKind::Service;
-    problem.wording
-        = Verdict{.headline = message(usesResourceTerms(m_snapshot)
-                                          ? QT_TRANSLATE_N_NOOP("Core", "%n resource(s) down")
-                                          : QT_TRANSLATE_N_NOOP("Core", "%n guest(s) down"),
-                                      {}, down.count),
-                  .reason = message("%1", {down.names}),
-                  .evidence = problem.evidence};
+    problem.outage.underHa = down.subjects;
     return problem;
 }
 
@@ -200,8 +191,7 @@ Problem NodeAssessment::fencingFailedProblem() const
             "Core", "%1 cannot fence %2: %n resource(s) down (%3) until %2 is confirmed off")
         : QT_TRANSLATE_N_NOOP(
             "Core", "%1 cannot fence %2: %n guest(s) down (%3) until %2 is confirmed off");
-    Problem problem = makeProblem(ProblemKind::FencingFails,
-                                  Message::tr("Fencing of %1 failed", {m_node.name.text()}));
+    Problem problem = makeProblem(ProblemKind::FencingFails);
     problem.summary = down.count > 0
         ? message(text, arguments, down.count)
         : Message::tr("%1 cannot fence %2: HA is blocked until %2 is confirmed off", arguments);
@@ -216,8 +206,7 @@ Problem NodeAssessment::fencing() const
 {
     const MissingGuests down = strandedGuests();
     const QList<Argument> arguments = m_names + QList<Argument>{down.names};
-    Problem problem = makeProblem(ProblemKind::Fencing,
-                                  Message::tr("%1 is being fenced", {m_node.name.text()}));
+    Problem problem = makeProblem(ProblemKind::Fencing);
     const char *text = usesResourceTerms(m_snapshot)
         ? QT_TRANSLATE_N_NOOP("Core", "%2 unreachable, %1 is fencing it; %n resource(s) down (%3)")
         : QT_TRANSLATE_N_NOOP("Core", "%2 unreachable, %1 is fencing it; %n guest(s) down (%3)");
@@ -246,8 +235,7 @@ std::optional<Problem> NodeAssessment::watchdogWaitProblem() const
         = !canRestart && commandedState(m_node, m_snapshot) != CommandedState::None;
     if (down.count == 0 || isWholeClusterAction)
         return std::nullopt;
-    Problem problem = makeProblem(ProblemKind::Fencing,
-                                  Message::tr("%1 is being fenced", {m_node.name.text()}));
+    Problem problem = makeProblem(ProblemKind::Fencing);
     problem.summary
         = message(QT_TRANSLATE_N_NOOP(
                       "Core", "%1 unreachable; %n guest(s) down (%2) until its watchdog expires"),
@@ -293,7 +281,7 @@ Problem NodeAssessment::poweredOffProblem() const
 {
     Problem problem = nodeLostProblem();
     problem.kind = ProblemKind::SwitchedOff;
-    problem.title = Message::tr("%1 is powered off", {m_node.name.text()});
+    problem.title = problemTitle(problem.kind, {problem.name});
     problem.summary = Message::tr(
         "No redundancy: %1 was powered off from this computer at %2, running on %3 only",
         {m_node.name.text(), m_node.order.value_or(PowerRequest()).at, m_peer.name.text()});
@@ -378,9 +366,7 @@ std::optional<Problem> NodeAssessment::problemReportedByPeer() const
 
 Problem NodeAssessment::nodeLostProblem() const
 {
-    Problem problem = makeProblem(ProblemKind::NodeLost,
-                                  Message::tr("%1 is not in the cluster", {m_node.name.text()}));
-    problem.verdict = VerdictKind::Failover;
+    Problem problem = makeProblem(ProblemKind::NodeLost);
     problem.consequence = Message::tr("if %1 also fails, all services stop", m_names.first(1));
     problem.nextStep = hintForLostNode(m_node, m_snapshot);
     return problem;
@@ -388,9 +374,7 @@ Problem NodeAssessment::nodeLostProblem() const
 
 Problem NodeAssessment::unreachableProblem() const
 {
-    Problem problem = makeProblem(ProblemKind::NodeUnreachable,
-                                  Message::tr("%1 is unreachable", {m_node.name.text()}));
-    problem.state = VerdictState::Unknown;
+    Problem problem = makeProblem(ProblemKind::NodeUnreachable);
     problem.consequence = m_node.contact.error
         ? m_node.contact.error->what
         : Message::tr("its guests and its copy of the data cannot be checked");

@@ -9,6 +9,7 @@
 
 #include <QSet>
 
+#include "core/model/health/problemverdict.h"
 #include <algorithm>
 
 namespace Core
@@ -63,10 +64,9 @@ Message degradedReason(const PoolStatus &status, const Machine &node)
         : reported;
 }
 
-Verdict poolVerdict(const PoolStatus &status, const Machine &node)
+Message poolStateDetail(const PoolStatus &status, const Machine &node)
 {
     const ZfsPool &pool = status.pool;
-    const QList<Argument> names{pool.name, node.name.text()};
     const ZfsSpace space = pool.space.value_or(ZfsSpace());
     switch (status.state) {
     case PoolState::Healthy:
@@ -75,26 +75,19 @@ Verdict poolVerdict(const PoolStatus &status, const Machine &node)
     case PoolState::Corrupted:
         break;
     case PoolState::Unknown:
-        return {VerdictState::Unknown, Message::tr("Pool %1 on %2: state unknown", names),
-                unknownPoolReason(node)};
+        return unknownPoolReason(node);
     case PoolState::NearlyFull:
-        return {VerdictState::Warning, Message::tr("Pool %1 nearly full on %2", names),
-                Message::tr("%1 free; replication stops when the pool is full", {space.available})};
+        return Message::tr("%1 free; replication stops when the pool is full", {space.available});
     case PoolState::Degraded:
-        return {VerdictState::Warning, Message::tr("Pool %1 degraded on %2", names),
-                degradedReason(status, node)};
+        return degradedReason(status, node);
     case PoolState::NotImported:
-        return {VerdictState::Warning, Message::tr("Pool %1 not imported on %2", names),
-                Message::tr("guests and replication jobs cannot use it; see “zpool import”")};
+        return Message::tr("guests and replication jobs cannot use it; see “zpool import”");
     case PoolState::Full:
-        return {VerdictState::Bad, Message::tr("Pool %1 full on %2", names),
-                Message::tr("%1 free; snapshots and new writes fail", {space.available})};
+        return Message::tr("%1 free; snapshots and new writes fail", {space.available});
     case PoolState::Unavailable:
-        return {VerdictState::Bad, Message::tr("Pool %1 unavailable on %2", names),
-                Message::tr("its state is %1; see “zpool status %2”", {pool.health, pool.name})};
+        return Message::tr("its state is %1; see “zpool status %2”", {pool.health, pool.name});
     }
-    return {VerdictState::Ok, Message::tr("Pool %1 healthy on %2", names),
-            status.report ? scanSummaryOf(*status.report) : Message()};
+    return status.report ? scanSummaryOf(*status.report) : Message();
 }
 
 // Completes a status whose state so far comes from the pool's health and free space.
@@ -113,18 +106,22 @@ void addPoolFaults(PoolStatus &status, const Machine &node)
         status.faults.removeIf(
             [](const PoolFault &fault) { return fault.state == PoolState::Resilvering; });
     for (PoolFault &fault : status.faults)
-        fault.verdict.evidence = {node.zfsReports.evidence};
-    status.verdict = poolVerdict(status, node);
-    status.verdict.evidence = {node.zfsPools.evidence};
+        fault.evidence = {node.zfsReports.evidence};
+    PoolFault own{status.state, poolStateDetail(status, node), {node.zfsPools.evidence}};
     if (report || node.zfsReports.error)
-        status.verdict.evidence << node.zfsReports.evidence;
+        own.evidence << node.zfsReports.evidence;
     if (status.state != PoolState::Healthy)
-        status.faults << PoolFault{status.state, status.verdict};
-    if (status.faults.isEmpty())
+        status.faults << own;
+    if (status.faults.isEmpty()) {
+        status.verdict
+            = {VerdictState::Ok,
+               Message::tr("Pool %1 healthy on %2", {status.pool.name, node.name.text()}),
+               own.detail, own.evidence};
         return;
+    }
     std::ranges::sort(status.faults, std::ranges::greater(), &PoolFault::state);
     status.state = status.faults.first().state;
-    status.verdict = status.faults.first().verdict;
+    status.verdict = verdictOf(poolProblem(status, status.faults.first()));
 }
 
 // The storages with a disk that a job replicates.
@@ -170,14 +167,24 @@ QList<PoolStatus> poolsOn(const Machine &node, const QList<Storage> &replicated)
     return pools.values();
 }
 
-void appendProblem(Verdict &verdict, const Verdict &other)
-{
-    const Message problem
-        = Message::tr("%1: %2", {MessageList{other.headline}, MessageList{other.reason}});
-    verdict.reason = Message::tr("%1; %2", {MessageList{verdict.reason}, MessageList{problem}});
-    addEvidence(verdict.evidence, other.evidence);
-}
 } // namespace
+
+Problem poolProblem(const PoolStatus &status, const PoolFault &fault)
+{
+    using enum ProblemKind;
+    constexpr std::array kinds{None,           PoolUnknown,    PoolResilvering, PoolDiskErrors,
+                               PoolNearlyFull, PoolDegraded,   PoolCorrupted,   PoolNotImported,
+                               PoolFull,       PoolUnavailable};
+    static_assert(kinds.size() == enumWords<PoolState>.size());
+    const ProblemKind kind = kinds.at(size_t(fault.state));
+    return {.kind = kind,
+            .subject = status.pool.name + u'@' + status.node.text(),
+            .title = problemTitle(kind, {status.pool.name, status.node.text()}),
+            .consequence = fault.detail,
+            .evidence = fault.evidence,
+            .node = status.node,
+            .isPassing = fault.state == PoolState::Resilvering};
+}
 
 Message poolStateName(PoolState state)
 {
@@ -269,29 +276,6 @@ QString unavailablePoolOf(int guest, const Machine &node)
             return pool->name;
     }
     return {};
-}
-
-Verdict withPoolHealth(const Verdict &jobs, const ClusterSnapshot &snapshot)
-{
-    QList<PoolStatus> pools = poolsOf(snapshot);
-    pools.removeIf([](const PoolStatus &status) {
-        return !status.holdsReplicas || status.state == PoolState::Healthy;
-    });
-    if (pools.isEmpty())
-        return jobs;
-    std::ranges::stable_sort(pools, std::ranges::greater(), &PoolStatus::state);
-    QList<Verdict> problems;
-    for (const PoolStatus &status : std::as_const(pools))
-        problems << status.verdict;
-    // A pool that accepts no writes is the likely reason why the jobs fail, so it comes first.
-    const bool isPoolListedFirst = pools.first().state >= PoolState::NotImported
-        || rank(pools.first().verdict.state) > rank(jobs.state);
-    if (jobs.state != VerdictState::Ok)
-        problems.insert(isPoolListedFirst ? problems.size() : 0, jobs);
-    Verdict verdict = problems.takeFirst();
-    for (const Verdict &other : std::as_const(problems))
-        appendProblem(verdict, other);
-    return verdict;
 }
 
 QList<Finding> poolFindings(const ClusterSnapshot &snapshot)

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/clustersnapshot.h"
 #include "core/model/health/finding.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/verdict.h"
 
 // The health of the ZFS pools of Proxmox VE nodes.
@@ -30,7 +31,8 @@ static_assert(enumWords<PoolState>.size() == size_t(PoolState::Unavailable) + 1)
 
 struct PoolFault {
     PoolState state = PoolState::Unknown;
-    Verdict verdict = {};
+    Message detail = {};
+    QList<EvidenceRef> evidence = {};
 };
 
 struct PoolStatus {
@@ -43,6 +45,7 @@ struct PoolStatus {
     QList<PoolFault> faults = {}; // worst first; the first one determines the state and the verdict
 };
 
+Problem poolProblem(const PoolStatus &status, const PoolFault &fault);
 Message poolStateName(PoolState state);
 int usedPercentOf(const ZfsSpace &space);
 QString poolOf(const Storage &storage); // empty unless the storage is a local ZFS storage
@@ -58,8 +61,6 @@ bool hasDamagedVolume(int guest, const Storage &storage, const Machine &node);
 // A suspended or faulted pool on the node that holds a disk of the guest; empty if there is none.
 QString unavailablePoolOf(int guest, const Machine &node);
 
-// A verdict on the replication jobs, extended to the pools that hold replicas.
-Verdict withPoolHealth(const Verdict &jobs, const ClusterSnapshot &snapshot);
 // The check results for pools that no replication job uses.
 QList<Finding> poolFindings(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -69,7 +69,6 @@ SmartDisk smartDiskOf(const ZfsDisk &disk, const Machine &node)
 
 QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const Machine &node)
 {
-    const QList<Argument> names{report.name, node.name.text()};
     MessageList unreliable;
     MessageList lost;
     for (const ZfsDisk &disk : report.disks) {
@@ -80,23 +79,17 @@ QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const Machine &node
     }
     QList<PoolFault> faults;
     if (report.hasDataErrors)
-        faults << PoolFault{PoolState::Corrupted,
-                            {VerdictState::Bad, Message::tr("Pool %1 corrupted on %2", names),
-                             dataErrorsText(report)}};
+        faults << PoolFault{PoolState::Corrupted, dataErrorsText(report)};
     else if (!unreliable.isEmpty())
         faults << PoolFault{
             PoolState::DiskErrors,
-            {VerdictState::Warning, Message::tr("Disk errors in %1 on %2", names),
-             Message::tr("read, write or checksum errors on %1", {firstDisks(unreliable)})}};
+            Message::tr("read, write or checksum errors on %1", {firstDisks(unreliable)})};
     else if (!lost.isEmpty())
         faults << PoolFault{
             PoolState::DiskErrors,
-            {VerdictState::Warning, Message::tr("Disk errors in %1 on %2", names),
-             Message::tr("cache or spare disks out of service: %1", {firstDisks(lost)})}};
+            Message::tr("cache or spare disks out of service: %1", {firstDisks(lost)})};
     if (report.scan == ZfsScan::Resilvering)
-        faults << PoolFault{PoolState::Resilvering,
-                            {VerdictState::Warning, Message::tr("Pool %1 resilvering on %2", names),
-                             scanSummaryOf(report)}};
+        faults << PoolFault{PoolState::Resilvering, scanSummaryOf(report)};
     return faults;
 }
 

@@ -3,7 +3,6 @@
 #include "core/model/health/problem.h"
 
 #include "core/model/facts/firstof.h"
-#include "core/model/health/problemtypes.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -12,26 +11,25 @@ using namespace Qt::StringLiterals;
 
 namespace Core
 {
-QString Problem::code() const
-{
-    return specificCode.isEmpty() ? codeOfKind(kind) : specificCode;
-}
-
 QString Problem::id() const
 {
     return subject.isEmpty() ? code() : QString(code() + u':' + subject);
 }
 
-Problem problemFromVerdict(ProblemKind kind, const QString &subject, VerdictKind verdict,
-                           const Verdict &itemVerdict)
+Problem makeProblem(ProblemKind kind, const QString &subject, const Message &consequence,
+                    const EvidenceRef &evidence)
 {
-    return {.kind = kind,
-            .subject = subject,
-            .verdict = verdict,
-            .state = itemVerdict.state,
-            .title = itemVerdict.headline,
-            .consequence = itemVerdict.reason,
-            .evidence = itemVerdict.evidence};
+    Problem problem{.kind = kind, .subject = subject, .consequence = consequence};
+    if (evidence != EvidenceRef())
+        problem.evidence = {evidence};
+    if (const std::optional<Severity> listedAs = problemTypeOf(kind).traits.inStatus)
+        problem.statusEntry = StatusEntry{problem.code(), *listedAs};
+    return problem;
+}
+
+Problem &ProblemCollector::add(ProblemKind kind, const QString &subject, const Message &consequence)
+{
+    return all.emplace_back(makeProblem(kind, subject, consequence, evidence));
 }
 
 QString severityWord(VerdictState state)
@@ -59,20 +57,6 @@ QString problemTopicOf(const QString &id)
             return part + subject;
     }
     return id.startsWith("corosync.flapping"_L1) ? QString("corosync.link"_L1 + subject) : id;
-}
-
-bool isNodeProblem(ProblemKind kind)
-{
-    using enum ProblemKind;
-    return kind == FencingFails || kind == Fencing || kind == GuestsStarting || kind == NodeSilent
-        || kind == NodeLost || kind == SwitchedOff;
-}
-
-bool isFailoverProblem(ProblemKind kind)
-{
-    using enum ProblemKind;
-    return kind == GuestCannotFailOver || kind == NoFailover || kind == NoHaGuest
-        || kind == FailoverUnknown;
 }
 
 std::optional<Problem> urgentProblem(const Problems &problems)

@@ -12,8 +12,9 @@ using namespace Qt::StringLiterals;
 namespace
 {
 struct ManualFix {
-    QLatin1StringView idStart;
+    ProblemKind kind;
     const char *steps;
+    QLatin1StringView subjectStart = {};
 };
 
 constexpr const char *restoreReadings = QT_TRANSLATE_NOOP(
@@ -28,162 +29,169 @@ constexpr const char *activateValidVersion = QT_TRANSLATE_NOOP(
 
 // The first entry that matches applies.
 constexpr std::array manualFixes{
-    ManualFix{"failover.designRisk:node-power"_L1,
+    ManualFix{ProblemKind::DesignRisk,
               QT_TRANSLATE_NOOP("Core",
                                 "Add a switched PDU as a second fence method. If the nodes have "
-                                "two power supplies on separate feeds, record both feeds instead")},
+                                "two power supplies on separate feeds, record both feeds instead"),
+              "node-power"_L1},
     ManualFix{
-        "failover.designRisk:replication-link"_L1,
+        ProblemKind::DesignRisk,
         QT_TRANSLATE_NOOP("Core",
                           "Set “fencing resource-and-stonith” and a fence-peer handler in the DRBD "
-                          "configuration of both nodes, then run “drbdadm adjust all”")},
-    ManualFix{"failover.designRisk:cluster-link"_L1,
+                          "configuration of both nodes, then run “drbdadm adjust all”"),
+        "replication-link"_L1},
+    ManualFix{ProblemKind::DesignRisk,
               QT_TRANSLATE_NOOP("Core",
                                 "Set master_wins on the quorum disk, activate the configuration, "
-                                "then restart the cluster services")},
+                                "then restart the cluster services"),
+              "cluster-link"_L1},
     ManualFix{
-        "failover.designRisk:node-network"_L1,
+        ProblemKind::DesignRisk,
         QT_TRANSLATE_NOOP(
-            "Core", "On each node, bond two network interfaces that lead to separate switches")},
-    ManualFix{"failover.blocked:replication-link"_L1,
+            "Core", "On each node, bond two network interfaces that lead to separate switches"),
+        "node-network"_L1},
+    ManualFix{ProblemKind::NoFailover,
               QT_TRANSLATE_NOOP("Core",
                                 "Run all guests that share a DRBD resource on the same node, or "
-                                "make the replication link redundant")},
+                                "make the replication link redundant"),
+              "replication-link"_L1},
     ManualFix{
-        "failover.noHaGuest"_L1,
+        ProblemKind::NoHaGuest,
         QT_TRANSLATE_NOOP("Core", "Put the guests that must survive a node failure under HA")},
-    ManualFix{"corosync.link"_L1,
+    ManualFix{ProblemKind::LinkDown,
               QT_TRANSLATE_NOOP(
                   "Core",
                   "Check the cable, the switch port and the interface of this link on both nodes")},
-    ManualFix{"corosync.flapping"_L1,
+    ManualFix{ProblemKind::LinkFlapping,
               QT_TRANSLATE_NOOP(
                   "Core",
                   "Check the cable, the switch port and the interface of this link on both nodes")},
-    ManualFix{"corosync.thirdvote"_L1,
+    ManualFix{ProblemKind::NoThirdVote,
               QT_TRANSLATE_NOOP("Core",
                                 "Run “systemctl status corosync-qdevice” on the node, and check "
                                 "its route to the quorum server")},
     ManualFix{
-        "corosync.qnetd"_L1,
+        ProblemKind::QuorumServiceFailed,
         QT_TRANSLATE_NOOP("Core", "Run “systemctl status corosync-qnetd” on the quorum server")},
-    ManualFix{"fence.path"_L1,
+    ManualFix{ProblemKind::FencePathBroken,
               QT_TRANSLATE_NOOP("Core", "Check the address, the login and the network of the BMC")},
     ManualFix{
-        "pacemaker.fencedevice"_L1,
+        ProblemKind::FenceDeviceFailed,
         QT_TRANSLATE_NOOP(
             "Core", "Check the address and the login of the device, then clean up its failures")},
     ManualFix{
-        "pacemaker.fencing"_L1,
+        ProblemKind::FencingDisabled,
         QT_TRANSLATE_NOOP(
             "Core",
             "Configure and test a fence device for each node, then set stonith-enabled to true")},
-    ManualFix{"pve.services"_L1,
+    ManualFix{ProblemKind::HaServicesDown,
               QT_TRANSLATE_NOOP("Core",
                                 "Run “systemctl status pve-ha-lrm pve-ha-crm watchdog-mux” on the "
                                 "node, and start the stopped services")},
-    ManualFix{"drbd.tiebreaker"_L1,
+    ManualFix{ProblemKind::NoTiebreaker,
               QT_TRANSLATE_NOOP("Core",
                                 "Reconnect the third DRBD node, or add a diskless one that votes")},
     ManualFix{
-        "drbd.differs"_L1,
+        ProblemKind::DrbdSettingsDiffer,
         QT_TRANSLATE_NOOP(
             "Core", "Copy the right file to the other node, then run “drbdadm adjust all” there")},
-    ManualFix{"replication.singleCopy"_L1,
+    ManualFix{ProblemKind::SingleCopy,
               QT_TRANSLATE_NOOP("Core",
                                 "Give the resource a disk on the other node. With LINSTOR, use "
                                 "“linstor resource toggle-disk”")},
-    ManualFix{"node.networkLost"_L1,
+    ManualFix{ProblemKind::NetworkLost,
               QT_TRANSLATE_NOOP("Core",
                                 "Check the cable and the switch port of the node. If users cannot "
                                 "reach its services, move them from the other node")},
-    ManualFix{"sbd.device"_L1,
+    ManualFix{ProblemKind::SbdDeviceUnreadable,
               QT_TRANSLATE_NOOP(
                   "Core", "Restore the path to the disk, then check it with “sbd -d DEVICE dump”")},
-    ManualFix{"storage.systemFull"_L1,
+    ManualFix{ProblemKind::SystemDiskFull,
               QT_TRANSLATE_NOOP(
                   "Core", "Free space on the node. “du -xh -d 2 /var” lists the largest folders")},
     ManualFix{
-        "storage.readOnly"_L1,
+        ProblemKind::SystemDiskReadOnly,
         QT_TRANSLATE_NOOP(
             "Core",
             "Move the guests away, find the disk error with “dmesg”, then check the file system")},
-    ManualFix{"storage.nearlyFull"_L1,
+    ManualFix{ProblemKind::StorageNearlyFull,
               QT_TRANSLATE_NOOP("Core", "Free space, or enlarge the storage")},
-    ManualFix{"storage.full"_L1, QT_TRANSLATE_NOOP("Core", "Free space, or enlarge the storage")},
+    ManualFix{ProblemKind::StorageFull,
+              QT_TRANSLATE_NOOP("Core", "Free space, or enlarge the storage")},
     ManualFix{
-        "storage.inactive"_L1,
+        ProblemKind::StorageInactive,
         QT_TRANSLATE_NOOP(
             "Core",
             "Run “pvesm status” on the node, and check the server or the disk of this storage")},
-    ManualFix{"storage.thinPool"_L1,
+    ManualFix{ProblemKind::ThinPoolFailed,
               QT_TRANSLATE_NOOP("Core",
                                 "Run “lvs -a” on the node. Enlarge a full pool with lvextend, then "
                                 "check the file systems of its guests")},
-    ManualFix{"storage.raid"_L1,
+    ManualFix{ProblemKind::RaidDegraded,
               QT_TRANSLATE_NOOP("Core",
                                 "Find the failed disk in /proc/mdstat, replace it, then add the "
                                 "new one with “mdadm --add”")},
-    ManualFix{"failover.designRisk"_L1,
+    ManualFix{ProblemKind::DesignRisk,
               QT_TRANSLATE_NOOP("Core", "Remove this single point of failure, or accept the risk")},
     ManualFix{
-        "failover.blocked"_L1,
+        ProblemKind::NoFailover,
         QT_TRANSLATE_NOOP(
             "Core",
             "Remove the obstacle named above, or accept this problem if the design requires it")},
-    ManualFix{"failover.unknown"_L1, restoreReadings},
-    ManualFix{"guest.unknown"_L1, restoreReadings},
-    ManualFix{"service.unknown"_L1, restoreReadings},
-    ManualFix{"replication.unknown"_L1, restoreReadings},
-    ManualFix{"replica.unknown"_L1, restoreReadings},
-    ManualFix{"pool.unknown"_L1, restoreReadings},
-    ManualFix{"storage.unchecked"_L1, correctProbeError},
-    ManualFix{"backup.unchecked"_L1, correctProbeError},
-    ManualFix{"repair.unreadable"_L1, correctProbeError},
+    ManualFix{ProblemKind::FailoverUnknown, restoreReadings},
+    ManualFix{ProblemKind::GuestUnknown, restoreReadings},
+    ManualFix{ProblemKind::ServiceUnknown, restoreReadings},
+    ManualFix{ProblemKind::DataUnknown, restoreReadings},
+    ManualFix{ProblemKind::ReplicaUnknown, restoreReadings},
+    ManualFix{ProblemKind::PoolUnknown, restoreReadings},
+    ManualFix{ProblemKind::StorageUnchecked, correctProbeError},
+    ManualFix{ProblemKind::BackupUnchecked, correctProbeError},
+    ManualFix{ProblemKind::RepairUnreadable, correctProbeError},
     ManualFix{
-        "guest.paused"_L1,
+        ProblemKind::GuestPaused,
         QT_TRANSLATE_NOOP(
             "Core",
             "Check that its storage has free space and accepts writes, then resume the guest")},
-    ManualFix{"guest.frozen"_L1, QT_TRANSLATE_NOOP("Core", "Unfreeze it, or end the maintenance")},
+    ManualFix{ProblemKind::GuestFrozen,
+              QT_TRANSLATE_NOOP("Core", "Unfreeze it, or end the maintenance")},
     ManualFix{
-        "guest.blocked"_L1,
+        ProblemKind::GuestBlocked,
         QT_TRANSLATE_NOOP(
             "Core",
             "Run “zpool status” on the node, reconnect the missing disks, then run “zpool clear”")},
-    ManualFix{"io.suspended"_L1,
+    ManualFix{ProblemKind::IoSuspended,
               QT_TRANSLATE_NOOP("Core",
                                 "Restore the replication link, or fence the other node. Run "
                                 "“drbdadm resume-io” only once that node is off")},
-    ManualFix{"resource.failed"_L1, cleanUpResource},
-    ManualFix{"resource.stopped"_L1, cleanUpResource},
-    ManualFix{"pacemaker.failed:"_L1, cleanUpResource},
-    ManualFix{"pve.guestfailure"_L1,
+    ManualFix{ProblemKind::ResourceFailed, cleanUpResource},
+    ManualFix{ProblemKind::ResourceStopped, cleanUpResource},
+    ManualFix{ProblemKind::FailureRecorded, cleanUpResource},
+    ManualFix{ProblemKind::GuestTaskFailed,
               QT_TRANSLATE_NOOP("Core", "Fix the reported error, then start the guest again")},
-    ManualFix{"replication.resync"_L1,
+    ManualFix{ProblemKind::Resync,
               QT_TRANSLATE_NOOP("Core",
                                 "Keep both nodes running until the resync ends. If it stalls, "
                                 "check the replication link")},
     ManualFix{
-        "replication.outOfSync"_L1,
+        ProblemKind::OutOfSync,
         QT_TRANSLATE_NOOP(
             "Core",
             "Run “Resync differing blocks” from the menu of the resource. With two Primaries, "
             "disconnecting it by hand causes a split brain")},
     ManualFix{
-        "replica.disabled"_L1,
+        ProblemKind::ReplicaDisabled,
         QT_TRANSLATE_NOOP("Core", "Find the job with “pvesr list”, then run “pvesr enable JOB”")},
-    ManualFix{"replica.first-run"_L1,
+    ManualFix{ProblemKind::ReplicaFirstRun,
               QT_TRANSLATE_NOOP("Core", "Wait for the first run of the job, or replicate now")},
-    ManualFix{"corosync.broken"_L1, activateValidVersion},
-    ManualFix{"C15"_L1, activateValidVersion},
-    ManualFix{"corosync.version"_L1,
+    ManualFix{ProblemKind::CorosyncConfBroken, activateValidVersion},
+    ManualFix{ProblemKind::ConfigurationsDiffer, activateValidVersion},
+    ManualFix{ProblemKind::CorosyncConfNotLoaded,
               QT_TRANSLATE_NOOP("Core", "Run “corosync-cfgtool -R” on one node")},
-    ManualFix{"C21"_L1,
+    ManualFix{ProblemKind::UnsafeProtocol,
               QT_TRANSLATE_NOOP("Core",
                                 "Set “protocol C” in the DRBD configuration of both nodes, then "
                                 "run “drbdadm adjust all”")},
-    ManualFix{"C22"_L1,
+    ManualFix{ProblemKind::DiscardingPolicy,
               QT_TRANSLATE_NOOP("Core",
                                 "Set “after-sb-2pri disconnect” in the DRBD configuration of both "
                                 "nodes, then run “drbdadm adjust all”")},
@@ -198,13 +206,15 @@ bool needsGuest(Remedy remedy)
 void addDefaultFixes(Problems &problems)
 {
     for (Problem &problem : problems) {
-        const Remedy remedy = problemTypeOf(problem.code()).remedy;
+        const Remedy remedy = problemTypeOf(problem.kind).traits.remedy;
         if (problem.remedy == Remedy::None && (problem.guest > 0 || !needsGuest(remedy)))
             problem.remedy = remedy;
         if (!problem.nextStep.isEmpty())
             continue;
-        const auto applies
-            = [id = problem.id()](const ManualFix &fix) { return id.startsWith(fix.idStart); };
+        const auto applies = [&problem](const ManualFix &fix) {
+            return fix.kind == problem.kind
+                && (fix.subjectStart.isEmpty() || problem.subject.startsWith(fix.subjectStart));
+        };
         if (const ManualFix *fix = firstOf(manualFixes, applies))
             problem.nextStep = message(fix->steps);
     }

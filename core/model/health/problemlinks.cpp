@@ -22,12 +22,6 @@ bool isAnyOf(const Problem &problem, std::initializer_list<ProblemKind> kinds)
     return std::ranges::find(kinds, problem.kind) != kinds.end();
 }
 
-bool isCheck(const Problem &problem, std::initializer_list<QLatin1StringView> codes)
-{
-    return problem.kind == ProblemKind::Check
-        && std::ranges::find(codes, problem.specificCode) != codes.end();
-}
-
 // Excludes NoHaGuest, which is independent of any other problem.
 bool isLostFailover(const Problem &problem)
 {
@@ -36,19 +30,20 @@ bool isLostFailover(const Problem &problem)
 
 bool isAboutVotes(const Problem &problem)
 {
-    return isCheck(problem, {"corosync.thirdvote"_L1, "corosync.qnetd"_L1});
+    return isAnyOf(problem, {ProblemKind::NoThirdVote, ProblemKind::QuorumServiceFailed});
 }
 
 bool isAboutFencing(const Problem &problem)
 {
-    return isCheck(problem,
-                   {"fence.path"_L1, "pacemaker.fencing"_L1, "pacemaker.fencedevice"_L1,
-                    "pacemaker.fencefailed"_L1, "sbd.device"_L1});
+    return isAnyOf(problem,
+                   {ProblemKind::FencePathBroken, ProblemKind::FencingDisabled,
+                    ProblemKind::FenceDeviceFailed, ProblemKind::LastFencingFailed,
+                    ProblemKind::SbdDeviceUnreadable});
 }
 
 bool isAboutHaServices(const Problem &problem)
 {
-    return isCheck(problem, {"pve.services"_L1});
+    return problem.kind == ProblemKind::HaServicesDown;
 }
 
 bool isAboutFailover(const Problem &problem)
@@ -67,7 +62,7 @@ bool reportsObstacleOf(const Problem &blocked, const Problem &check)
             || (!check.evidence.isEmpty() && blocked.evidence == check.evidence);
     // The subject of a fence path is the node that fences.
     const bool fencesOtherNode
-        = isCheck(check, {"fence.path"_L1}) && check.subject == blocked.subject;
+        = check.kind == ProblemKind::FencePathBroken && check.subject == blocked.subject;
     return isAboutFencing(check) && !fencesOtherNode
         && blocked.unmet.contains(RequirementKind::Fencing);
 }
@@ -85,9 +80,10 @@ bool lacksFactFrom(const NodeName &node, const Problem &problem)
 bool needsBothNodes(const Problem &problem)
 {
     using enum ProblemKind;
-    return isLostFailover(problem)
-        || isAnyOf(problem, {ReplicationInterrupted, Diverging, OutOfSync, Replica})
-        || isCheck(problem, {"corosync.link"_L1, "corosync.flapping"_L1, "pve.moveFailing"_L1});
+    return isLostFailover(problem) || isReplicaProblem(problem.kind)
+        || isAnyOf(problem,
+                   {ReplicationInterrupted, Diverging, OutOfSync, SingleCopy, NoTiebreaker,
+                    LinkDown, LinkFlapping, MoveFailing});
 }
 
 bool followsFromNodeLoss(const Problem &loss, const Problem &effect)
@@ -106,8 +102,8 @@ bool followsFromNodeLoss(const Problem &loss, const Problem &effect)
     if (effect.node != loss.node
         || (effect.kind == GuestDown && !effect.resource.isEmpty() && !awaitsFence))
         return false;
-    return isAnyOf(effect, {GuestDown, GuestRestarted, ResourceFailed, QuorumLost, Check})
-        || (effect.kind == GuestFailed && awaitsFence);
+    return isAnyOf(effect, {GuestDown, GuestRestarted, ResourceFailed, QuorumLost})
+        || isCheckResult(effect.kind) || (effect.kind == GuestFailed && awaitsFence);
 }
 
 // The evidence links a pool to the problems that depend on it.
@@ -115,8 +111,9 @@ bool followsFromPool(const Problem &pool, const Problem &effect)
 {
     using enum ProblemKind;
     const bool isDown
-        = pool.state == VerdictState::Bad || pool.specificCode == "pool.not-imported"_L1;
-    return isDown && isAnyOf(effect, {GuestBlocked, GuestCannotFailOver, Replica})
+        = pool.state == VerdictState::Bad || pool.kind == ProblemKind::PoolNotImported;
+    return isDown
+        && (isAnyOf(effect, {GuestBlocked, GuestCannotFailOver}) || isReplicaProblem(effect.kind))
         && effect.evidence.contains(pool.evidence.value(0));
 }
 
@@ -140,22 +137,21 @@ bool followsFromGuest(const Problem &cause, const Problem &effect)
     using enum ProblemKind;
     if (effect.kind == FailoverUnknown)
         return true;
-    return effect.guest == cause.guest && isAnyOf(effect, {GuestCannotFailOver, Check})
-        && !isCheck(effect, {"corosync.link"_L1}); // its remedy may protect the guest
+    return effect.guest == cause.guest
+        && (effect.kind == GuestCannotFailOver || isCheckResult(effect.kind))
+        && effect.kind != ProblemKind::LinkDown; // its remedy may protect the guest
 }
 
 bool followsFromDownLink(const Problem &link, const Problem &effect)
 {
-    const bool usesLink
-        = effect.kind == ProblemKind::Replica || isCheck(effect, {"pve.moveFailing"_L1});
-    return usesLink && isCheck(link, {"corosync.link"_L1})
-        && namesEndOfLink(effect.detail(), link.consequence);
+    const bool usesLink = isReplicaProblem(effect.kind) || effect.kind == ProblemKind::MoveFailing;
+    return usesLink && namesEndOfLink(effect.detail(), link.consequence);
 }
 
 bool followsFromJob(const Problem &job, const Problem &effect)
 {
     if (job.subject == JobIntent{JobKind::Restore}.jobId())
-        return isCheck(effect, {"node.held"_L1});
+        return effect.kind == ProblemKind::NodeHeld;
     return effect.kind == ProblemKind::ClusterStopped
         && job.subject == JobIntent{JobKind::ClusterStop}.jobId();
 }
@@ -163,7 +159,7 @@ bool followsFromJob(const Problem &job, const Problem &effect)
 bool followsFromNetworkLoss(const Problem &loss, const Problem &effect)
 {
     return lacksFactFrom(loss.node, effect) || isLostFailover(effect)
-        || isCheck(effect, {"corosync.link"_L1, "corosync.qnetd"_L1})
+        || isAnyOf(effect, {ProblemKind::LinkDown, ProblemKind::QuorumServiceFailed})
         || (effect.node == loss.node
             && (effect.kind == ProblemKind::NodeUnreachable || isAboutVotes(effect)));
 }
@@ -181,15 +177,16 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     switch (cause.kind) {
     case NetworkLost:
         return followsFromNetworkLoss(cause, effect);
-    case ProblemKind::NodeStorage: // the probes need temporary files
-        return cause.verdict == VerdictKind::Failover && effect.kind == FailoverUnknown;
+    case SystemDiskFull: // the probes need temporary files
+    case SystemDiskReadOnly:
+        return effect.kind == FailoverUnknown;
     case ClusterUnreachable:
         return followsFromSilence(cause, effect);
     case NodeUnreachable:
         return lacksFactFrom(cause.node, effect)
             || (isAboutVotes(effect) && effect.node == cause.node);
     case ClusterStopped: // ZFS replication continues while the guests are stopped
-        if (isAnyOf(effect, {Replica, NoHaGuest}))
+        if (isReplicaProblem(effect.kind) || effect.kind == NoHaGuest)
             return effect.kind == NoHaGuest;
         [[fallthrough]];
     case QuorumLost:
@@ -207,23 +204,24 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case ReplicationInterrupted:
     case Resync:
     case OutOfSync:
+    case SingleCopy:
+    case NoTiebreaker:
         return isLostFailover(effect) && !usesOtherResource(effect, cause);
     case SavedCopy:
         return effect.kind == GuestDown && effect.guest == cause.guest;
     case NewerWrites:
-        return effect.guest == cause.guest && isAnyOf(effect, {Replica, GuestCannotFailOver});
-    case Check:
-        return followsFromDownLink(cause, effect)
-            || (isCheck(cause, {"node.held"_L1}) && isLostFailover(effect));
-    case Pool:
-        return followsFromPool(cause, effect);
+        return effect.guest == cause.guest
+            && (isReplicaProblem(effect.kind) || effect.kind == GuestCannotFailOver);
+    case LinkDown:
+        return followsFromDownLink(cause, effect);
+    case NodeHeld:
+        return isLostFailover(effect);
     case RunsTwice:
     case GuestFailed:
     case GuestDown:
     case GuestPaused:
     case GuestFrozen:
     case GuestUnknown:
-    case Replica:
         return followsFromGuest(cause, effect);
     case JobUnfinished:
         return followsFromJob(cause, effect);
@@ -244,6 +242,10 @@ bool explains(const Problem &cause, const Problem &effect)
         return false;
     if (isNodeProblem(cause.kind))
         return followsFromNodeLoss(cause, effect);
+    if (isPoolProblem(cause.kind))
+        return followsFromPool(cause, effect);
+    if (isReplicaProblem(cause.kind))
+        return followsFromGuest(cause, effect);
     const bool waitsForDisk = cause.kind == ProblemKind::DiskLost
         && effect.kind == ProblemKind::GuestDown && effect.resource == cause.resource;
     // Its DRBD clone is stopped for the same reason, and that problem would hide the way out.

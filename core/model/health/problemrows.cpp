@@ -71,10 +71,9 @@ const SharedCause *sharedCauseOf(const Problem &problem, bool lacksQuorumServer)
 bool isAboutGuestFailure(const Problem &problem)
 {
     using enum ProblemKind;
-    constexpr std::array kinds{GuestFailed, GuestDown, GuestRestarted, ResourceFailed};
-    return problem.guest > 0
-        && (std::ranges::count(kinds, problem.kind) > 0
-            || problem.specificCode.startsWith(u"pacemaker.fail"));
+    constexpr std::array kinds{GuestFailed,     GuestDown,    GuestRestarted,  ResourceFailed,
+                               FailureRecorded, FailedAction, FailCountReached};
+    return problem.guest > 0 && std::ranges::count(kinds, problem.kind) > 0;
 }
 
 QString rowKeyOf(const Problem &problem, const SharedCause *cause)
@@ -90,7 +89,7 @@ Message titleWithSubjects(const SharedCause &cause, const Problems &members)
     for (const Problem &member : members) {
         if (member.kind == ProblemKind::DesignRisk)
             names << member.subject.section(u':', 1);
-        else if (member.specificCode != u"configuration.warning")
+        else if (member.kind != ProblemKind::ConfigurationWarning)
             names << member.subject.section(u'/', 0, 0);
     }
     names.removeAll(QString());

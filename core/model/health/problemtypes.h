@@ -2,40 +2,124 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/model/health/problem.h"
+#include "core/model/health/finding.h"
+#include "core/model/health/problemkind.h"
+#include "core/model/health/verdict.h"
 
 #include <chrono>
+#include <optional>
 #include <span>
 
 namespace Core
 {
-// One type of problem. The codes are a public interface: add new ones, but never rename them.
-struct ProblemType {
-    const char *code = "";
-    ProblemKind kind = ProblemKind::Check;
+enum class VerdictKind : quint8 { None, Service, Data, Failover };
+
+// The values used in JSON output and metrics.
+template <>
+inline constexpr auto enumWords<VerdictKind> = std::array{"", "service", "data", "failover"};
+
+// The suggested action. Its node, guest or resource is in the Problem.
+enum class Remedy : quint8 {
+    None,
+    AckFence,
+    LowerVotes,
+    PowerOn,
+    RepairSplitBrain,
+    ResetService,
+    PowerOff,
+    RestartDaemons,
+    RunDrill,
+    EndMaintenance, // ends the maintenance of a node
+    ArmHa, // applies to the whole cluster
+    ResumeJob, // the subject is the job's id; it can also be abandoned
+    AbandonJob,
+    StartGuest,
+    Unfreeze,
+    ClearConstraints,
+    Replicate,
+    AttachDisk,
+    RestoreVotes,
+    JoinCluster,
+    StartCluster,
+    RestoreNode,
+    PauseReplication,
+    DiscardWrites,
+    ReplaceDisk,
+    StartOlderCopy,
+    DisableGuest,
+    Disconnect, // the resource, on the node; so do the next two
+    Demote,
+    Promote,
+    TakeOver,
+    Migrate // to the other node
+};
+
+template <>
+inline constexpr auto enumWords<Remedy> = std::array{"",
+                                                     "ack-fence",
+                                                     "lower-votes",
+                                                     "power-on",
+                                                     "repair-split-brain",
+                                                     "reset-service",
+                                                     "power-off",
+                                                     "restart-services",
+                                                     "test-power-loss",
+                                                     "end-maintenance",
+                                                     "arm-ha",
+                                                     "resume-job",
+                                                     "abandon-job",
+                                                     "start-guest",
+                                                     "unfreeze",
+                                                     "clear-constraints",
+                                                     "replicate",
+                                                     "attach-disk",
+                                                     "restore-votes",
+                                                     "join-cluster",
+                                                     "start-cluster",
+                                                     "restore-node",
+                                                     "pause-replication",
+                                                     "discard-writes",
+                                                     "replace-disk",
+                                                     "start-older-copy",
+                                                     "disable-guest",
+                                                     "disconnect",
+                                                     "demote",
+                                                     "promote",
+                                                     "take-over",
+                                                     "migrate"};
+
+// The properties that most types lack.
+struct ProblemTraits {
     Remedy remedy = Remedy::None; // unless the problem chooses one
     // How long the problem must last to open an incident. By default, its severity decides.
     std::optional<std::chrono::seconds> delay = {};
-    // The members below are for the types that makeProblem() builds. For the other types, they
-    // depend on the state of the subject.
-    const char *title = nullptr; // %1 is the subject
-    VerdictKind verdict = VerdictKind::None;
-    VerdictState severity = VerdictState::Warning;
     std::optional<Severity> inStatus = {}; // its severity under the `findings` key
 };
 
-std::span<const ProblemType> problemTypes();
-const ProblemType &problemTypeOf(const QString &code); // an undeclared code is a warning
-QString codeOfKind(ProblemKind kind); // the first code that is declared for it
+// One type of problem. A single problem can depart from its verdict, severity and title, for
+// example if the loss of a node takes guests down.
+struct ProblemType {
+    // A constructor, so that an omitted field does not compile.
+    constexpr ProblemType(ProblemKind ofKind, const char *stableCode, VerdictKind affected,
+                          VerdictState usualSeverity, const char *usualTitle,
+                          ProblemTraits others = {})
+        : kind(ofKind), code(stableCode), verdict(affected), severity(usualSeverity),
+          title(usualTitle), traits(others)
+    {
+    }
 
-Problem makeProblem(const QString &code, const QString &subject, const Message &consequence,
-                    const EvidenceRef &evidence = {});
-
-// Collects the problems that one probe's output reveals.
-struct ProblemCollector {
-    const EvidenceRef &evidence;
-    Problems all = {};
-
-    Problem &add(const char *code, const QString &subject, const Message &consequence);
+    ProblemKind kind;
+    const char *code; // a public interface: add new ones, but never rename them
+    VerdictKind verdict;
+    VerdictState severity;
+    const char *title; // %1 is the subject
+    ProblemTraits traits;
 };
+
+std::span<const ProblemType> problemTypes();
+const ProblemType &problemTypeOf(ProblemKind kind);
+const QString &problemCode(ProblemKind kind);
+ProblemKind
+problemKindOf(const QString &code); // for stored ids; None for a code of a later release
+Message problemTitle(ProblemKind kind, const QList<Argument> &names);
 } // namespace Core

@@ -3,7 +3,7 @@
 #include "core/model/health/readerproblems.h"
 
 #include "core/model/facts/freshfacts.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 
 namespace Core
 {
@@ -15,7 +15,7 @@ Problems readerProblems(const ClusterSnapshot &snapshot)
             || !machine.providers.contains(shellReaderId))
             continue;
         problems << makeProblem(
-            QStringLiteral("health.noPerl"), machine.name.text(),
+            ProblemKind::NoPerl, machine.name.text(),
             Message::tr("Perl is not installed on %1, so its state is updated slowly",
                         {machine.name.text()}));
         problems.last().nextStep

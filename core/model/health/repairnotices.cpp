@@ -22,35 +22,62 @@ QList<EvidenceRef> recordEvidence(const ClusterSnapshot &snapshot)
     return evidence;
 }
 
-Verdict savedCopyVerdict(const SavedVersion &version)
+void describeSavedCopy(Problem &problem, const SavedVersion &version)
 {
-    const MessageList owner{labelOf(version.owner)};
+    const QList<Argument> owner{MessageList{labelOf(version.owner)}};
     const QList<Argument> source{version.node.text(), formatLocalDateTime(version.savedAt())};
-    if (version.state == CopyState::PartlyRestored)
-        return {VerdictState::Bad,
-                Message::tr("%1 is partly restored", {owner}),
-                Message::tr("The disks contain a mix of two versions. Run the restore again."),
-                {}};
-    if (version.parts.constFirst().copy.unreplicated)
-        return {VerdictState::Warning,
-                Message::tr("%1: restored on one node", {owner}),
-                Message::tr("Drop the saved copy once both nodes are UpToDate."),
-                {}};
-    if (version.state == CopyState::Superseded)
-        return {VerdictState::Warning,
-                Message::tr("%1: saved data not restored", {owner}),
-                Message::tr("The current data does not include the writes saved from %1 on %2. "
-                            "Recover the data you need, then drop the copy.",
-                            source),
-                {}};
-    const bool newer = version.objection.isEmpty();
-    const Message advice
-        = Message::tr("The copy was saved from %1 on %2. Restore it or drop it.", source);
-    return {VerdictState::Warning,
-            newer ? Message::tr("%1 has newer saved data", {owner})
-                  : Message::tr("%1 has a saved copy", {owner}),
-            version.obstacle.isEmpty() ? advice : version.obstacle,
-            {}};
+    if (version.state == CopyState::PartlyRestored) {
+        problem.state = VerdictState::Bad;
+        problem.title = Message::tr("%1 is partly restored", owner);
+        problem.consequence
+            = Message::tr("The disks contain a mix of two versions. Run the restore again.");
+    } else if (version.parts.constFirst().copy.unreplicated) {
+        problem.title = Message::tr("%1: restored on one node", owner);
+        problem.consequence = Message::tr("Drop the saved copy once both nodes are UpToDate.");
+    } else if (version.state == CopyState::Superseded) {
+        problem.title = Message::tr("%1: saved data not restored", owner);
+        problem.consequence
+            = Message::tr("The current data does not include the writes saved from %1 on %2. "
+                          "Recover the data you need, then drop the copy.",
+                          source);
+    } else {
+        problem.title = version.objection.isEmpty() ? Message::tr("%1 has newer saved data", owner)
+                                                    : problemTitle(problem.kind, owner);
+        problem.consequence = version.obstacle.isEmpty()
+            ? Message::tr("The copy was saved from %1 on %2. Restore it or drop it.", source)
+            : version.obstacle;
+    }
+}
+
+Problem noticeAbout(ProblemKind kind, const ResourceName &resource, const NodeName &node,
+                    const Message &consequence = {})
+{
+    return {.kind = kind,
+            .subject = resource.text(),
+            .consequence = consequence,
+            .remedy = Remedy::RepairSplitBrain,
+            .node = node,
+            .resource = resource};
+}
+
+// Guests stay stopped until the user decides.
+void makeUrgent(Problem &notice)
+{
+    notice.summary = notice.title;
+    notice.nextStep = notice.consequence;
+}
+
+Problem savedCopyNotice(const SavedVersion &version, const ClusterSnapshot &snapshot)
+{
+    Problem notice = noticeAbout(ProblemKind::SavedCopy, version.parts.constFirst().record.resource,
+                                 version.node);
+    describeSavedCopy(notice, version);
+    notice.guest = version.owner.guest;
+    if (notice.guest > 0)
+        notice.name = notice.subject = QString::number(notice.guest);
+    if (waitsForSavedCopy(notice.guest, snapshot))
+        makeUrgent(notice);
+    return notice;
 }
 
 Message remainingRepairText(const RepairRecord &record, const ClusterSnapshot &snapshot)
@@ -73,32 +100,23 @@ Message remainingRepairText(const RepairRecord &record, const ClusterSnapshot &s
                        {guests.join(QStringLiteral(", ")), MessageList{advice}});
 }
 
-void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,
+void addRecordNotices(Problems &notices, const RepairRecord &record,
                       const ClusterSnapshot &snapshot)
 {
-    const QString resource = record.resource.text();
     if (record.keptChanged)
-        notices << RepairNotice{
-            .kind = NoticeKind::KeptChanged,
-            .verdict = {VerdictState::Bad,
-                        Message::tr("Unexpected data change in %1", {resource}),
-                        Message::tr("The data on %1 is not the same as before the repair. Check "
-                                    "the data, then acknowledge this warning.",
-                                    {record.kept.text()}),
-                        {}},
-            .resource = record.resource,
-            .node = record.kept};
-    if (record.stage != RepairStage::Finished)
-        notices << RepairNotice{.kind = NoticeKind::Unfinished,
-                                .verdict = {VerdictState::Warning,
-                                            Message::tr("Repair of %1 is not finished", {resource}),
-                                            remainingRepairText(record, snapshot),
-                                            {}},
-                                .resource = record.resource,
-                                .node = record.discarded};
+        notices << noticeAbout(
+            ProblemKind::KeptChanged, record.resource, record.kept,
+            Message::tr("The data on %1 is not the same as before the repair. Check "
+                        "the data, then acknowledge this warning.",
+                        {record.kept.text()}));
+    if (record.stage == RepairStage::Finished)
+        return;
+    notices << noticeAbout(ProblemKind::RepairUnfinished, record.resource, record.discarded,
+                           remainingRepairText(record, snapshot));
+    makeUrgent(notices.last());
 }
 
-RepairNotice discardNotice(const AutoDiscard &discard)
+Problem discardNotice(const AutoDiscard &discard)
 {
     const QList<Argument> arguments{discard.amount, discard.resource.text(),
                                     formatLocalDateTime(discard.at)};
@@ -109,60 +127,47 @@ RepairNotice discardNotice(const AutoDiscard &discard)
         : Message::tr("The after-sb policy overwrote up to %1 of %2, without a backup. Check the "
                       "guests, then acknowledge this warning.",
                       arguments.first(2));
-    return {.kind = NoticeKind::AutoDiscard,
-            .verdict = {VerdictState::Warning,
-                        Message::tr("DRBD discarded changes on %1", {discard.node.text()}),
-                        reason,
-                        {discard.evidence}},
-            .resource = discard.resource,
-            .node = discard.node};
+    Problem notice = noticeAbout(ProblemKind::AutoDiscard, discard.resource, discard.node, reason);
+    notice.title = problemTitle(notice.kind, {discard.node.text()});
+    notice.evidence = {discard.evidence};
+    return notice;
 }
 
 // A probe that only timed out keeps its last value and produces no notice.
-void addUnreadableRecordsNotice(QList<RepairNotice> &notices, const Machine &machine)
+void addUnreadableRecordsNotice(Problems &notices, const Machine &machine)
 {
     const std::optional<Error> &error = machine.repairRecords.error;
     if (!isMachineReachable(machine) || !error
         || (error->kind != ErrorKind::ParseFailed && error->kind != ErrorKind::CommandFailed))
         return;
-    notices << RepairNotice{
-        .kind = NoticeKind::Unreadable,
-        .verdict = {VerdictState::Unknown,
-                    Message::tr("Repair records unreadable on %1", {machine.name.text()}),
-                    error->what,
-                    {machine.repairRecords.evidence}},
-        .node = machine.name};
+    notices << Problem{.kind = ProblemKind::RepairUnreadable,
+                       .subject = machine.name.text(),
+                       .consequence = error->what,
+                       .evidence = {machine.repairRecords.evidence},
+                       .node = machine.name};
 }
 } // namespace
 
-QString RepairNotice::findingId() const
+bool needsAcknowledgement(const Problem &notice)
 {
-    static constexpr std::array ids{"repair.unreadable", "repair.unfinished", "repair.copy",
-                                    "repair.keptChanged", "drbd.autoDiscard"};
-    static_assert(ids.size() == size_t(NoticeKind::AutoDiscard) + 1);
-    return QString::fromLatin1(ids.at(size_t(kind)));
+    return notice.kind == ProblemKind::KeptChanged || notice.kind == ProblemKind::AutoDiscard;
 }
 
-QList<RepairNotice> repairNotices(const ClusterSnapshot &snapshot)
+Problems repairNotices(const ClusterSnapshot &snapshot)
 {
-    QList<RepairNotice> notices;
+    Problems notices;
     for (const SavedVersion &version : savedVersions(snapshot))
-        notices << RepairNotice{.kind = NoticeKind::SavedCopy,
-                                .verdict = savedCopyVerdict(version),
-                                .resource = version.parts.constFirst().record.resource,
-                                .node = version.node,
-                                .guest = version.owner.guest};
+        notices << savedCopyNotice(version, snapshot);
     for (const RepairRecord &record : repairRecordsOf(snapshot))
         addRecordNotices(notices, record, snapshot);
-    for (RepairNotice &notice : notices)
-        notice.verdict.evidence = recordEvidence(snapshot);
+    for (Problem &notice : notices)
+        notice.evidence = recordEvidence(snapshot);
     for (const AutoDiscard &discard : autoDiscards(snapshot))
         notices << discardNotice(discard);
     for (const Machine &machine : snapshot.machines)
         addUnreadableRecordsNotice(notices, machine);
-    std::ranges::stable_sort(notices, std::ranges::greater(), [](const RepairNotice &candidate) {
-        return rank(candidate.verdict.state);
-    });
+    std::ranges::stable_sort(notices, std::ranges::greater(),
+                             [](const Problem &candidate) { return rank(candidate.state); });
     return notices;
 }
 

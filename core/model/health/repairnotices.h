@@ -3,27 +3,12 @@
 #pragma once
 
 #include "core/model/facts/clustersnapshot.h"
-#include "core/model/health/verdict.h"
+#include "core/model/health/problem.h"
 
 namespace Core
 {
-enum class NoticeKind : quint8 { Unreadable, Unfinished, SavedCopy, KeptChanged, AutoDiscard };
-
-// A leftover of a split brain that needs the user's decision.
-struct RepairNotice {
-    NoticeKind kind = NoticeKind::Unfinished;
-    Verdict verdict;
-    ResourceName resource = {};
-    NodeName node = {}; // the node whose data is affected
-    int guest = 0;
-    QString findingId() const;
-    bool needsAcknowledgement() const
-    {
-        return kind == NoticeKind::KeptChanged || kind == NoticeKind::AutoDiscard;
-    }
-    friend bool operator==(const RepairNotice &, const RepairNotice &) = default;
-};
-
-// The most severe first.
-QList<RepairNotice> repairNotices(const ClusterSnapshot &snapshot);
+// The leftovers of a split brain that need the user's decision, the most severe first. `node` is
+// the node whose data is affected.
+Problems repairNotices(const ClusterSnapshot &snapshot);
+bool needsAcknowledgement(const Problem &notice);
 } // namespace Core

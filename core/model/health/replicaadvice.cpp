@@ -64,7 +64,7 @@ void offerMoveToDisks(Problems &problems, const GuestView &guest, const Stranded
     for (Problem &problem : problems) {
         const bool isAboutWrites = problem.kind == ProblemKind::NewerWrites;
         if (problem.guest != guest.id
-            || !(startsGuest(problem) || isAboutWrites || problem.kind == ProblemKind::Replica))
+            || !(startsGuest(problem) || isAboutWrites || isReplicaProblem(problem.kind)))
             continue;
         if (startsGuest(problem) && !stranded.missing.isEmpty()) {
             problem.consequence = Message::tr("one of its disks is missing on %1", args.last(1));
@@ -95,7 +95,7 @@ bool advisesNetworkRepair(const Problem &problem)
 {
     using enum ProblemKind;
     return problem.kind == NodesSeparated || problem.kind == QuorumLost
-        || problem.kind == NetworkLost || problem.specificCode == u"corosync.link";
+        || problem.kind == NetworkLost || problem.kind == ProblemKind::LinkDown;
 }
 
 // Only the broken network keeps the jobs from running.
@@ -149,13 +149,13 @@ void guardAdviceOnReplicas(Problems &problems, const QList<GuestView> &guests,
     }
     pauseBeforeNetworkRepair(problems, snapshot);
     for (const Problem &cause : Problems(problems)) {
-        const bool isOnlyCopy = cause.specificCode == u"replica.only-copy";
+        const bool isOnlyCopy = cause.kind == ProblemKind::ReplicaOnlyCopy;
         const bool hasNewerWrites = cause.kind == ProblemKind::NewerWrites;
         if (!isOnlyCopy && !hasNewerWrites)
             continue;
         for (Problem &problem : problems) {
-            const bool replicates = problem.kind == ProblemKind::Replica
-                && problem.specificCode != u"replica.only-copy";
+            const bool replicates
+                = isReplicaProblem(problem.kind) && problem.kind != ProblemKind::ReplicaOnlyCopy;
             if (problem.guest == cause.guest && (isOnlyCopy ? startsGuest(problem) : replicates))
                 deferTo(cause, problem);
         }

@@ -20,8 +20,6 @@ Problem disabledResourceProblem(const GuestView &disabled, const QStringList &de
     const QString name = disabled.name.text();
     return {.kind = ProblemKind::ResourceStopped,
             .subject = name,
-            .verdict = VerdictKind::Service,
-            .state = VerdictState::Bad,
             .title = Message::tr("%1 is disabled", {name}),
             .consequence
             = Message::tr("these resources cannot run without it: %1", {shortList(dependents, 30)}),

@@ -4,7 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 
 #include <algorithm>
 
@@ -114,7 +114,7 @@ Problems savedWritesProblems(const ClusterSnapshot &snapshot)
     for (const SavedWrites &saved : savedWritesOf(snapshot)) {
         const QString guest = QString::number(saved.guest);
         Problem problem = makeProblem(
-            u"data.savedWrites"_s, guest + u'@' + saved.node.text(),
+            ProblemKind::SavedWrites, guest + u'@' + saved.node.text(),
             Message::tr("%1 keeps its disks from before a failover, read-only (%2): %3",
                         {saved.node.text(), saved.size(), saved.datasets().join(u", ")}),
             machineOf(snapshot, saved.node).zfsVolumes.evidence);

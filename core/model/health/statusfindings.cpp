@@ -9,6 +9,8 @@
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/nextfailure.h"
 
+#include "core/model/health/problemverdict.h"
+#include "core/model/health/repairnotices.h"
 #include <algorithm>
 
 namespace Core
@@ -25,8 +27,8 @@ QList<Finding> dataFindings(const Verdict &data, const ClusterSnapshot &snapshot
         addFinding(findings, u"health.data"_s, data);
     for (const ReplicationView &resource : replication)
         addFinding(findings, u"health.data"_s, resourceVerdict(resource));
-    for (const RepairNotice &notice : repairNotices(snapshot)) {
-        addFinding(findings, notice.findingId(), notice.verdict);
+    for (const Problem &notice : repairNotices(snapshot)) {
+        addFinding(findings, notice.code(), verdictOf(notice));
         findings.last().about = notice.node;
         findings.last().guest = notice.guest;
     }
@@ -55,7 +57,8 @@ QList<Finding> statusFindingsOf(const Health &health, const ClusterSnapshot &sna
     const QList<Verdict> weaknesses = weaknessesOf(snapshot);
     for (const Verdict &weakness : weaknesses)
         addFinding(all, u"health.nextFailure"_s, weakness);
-    if (weaknesses.isEmpty() && !firstWith(health.problems, &Problem::specificCode, u"fence.path"_s)
+    if (weaknesses.isEmpty()
+        && !firstWith(health.problems, &Problem::kind, ProblemKind::FencePathBroken)
         && health.nextFailure.state != VerdictState::Unknown)
         addFinding(all, u"health.nextFailure"_s, health.nextFailure);
     for (const Problem &problem : health.problems) {

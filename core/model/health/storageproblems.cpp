@@ -22,10 +22,10 @@ struct StorageReport {
     const Machine &node;
     Problems all = {};
 
-    void add(const QString &code, const QString &name, const Message &consequence,
+    void add(ProblemKind kind, const QString &name, const Message &consequence,
              const EvidenceRef &evidence)
     {
-        all << makeProblem(code, name + u'@' + node.name.text(), consequence, evidence);
+        all << makeProblem(kind, name + u'@' + node.name.text(), consequence, evidence);
         all.last().title.args = {MessageList{Message::tr("%1 on %2", {name, node.name.text()})}};
         all.last().node = node.name;
     }
@@ -39,26 +39,27 @@ void checkSystemStorage(StorageReport &report)
     const Message unwritable = Message::tr("the cluster services cannot save their state");
     for (const SystemVolume &volume : storage.volumes) {
         if (volume.isReadOnly)
-            report.add(u"storage.readOnly"_s, volume.mountPoint, unwritable, fact.evidence);
+            report.add(ProblemKind::SystemDiskReadOnly, volume.mountPoint, unwritable,
+                       fact.evidence);
         else if (volume.usedPercent >= nearlyFullPercent && volume.freeMib <= 0)
-            report.add(u"storage.systemFull"_s, volume.mountPoint, unwritable, fact.evidence);
+            report.add(ProblemKind::SystemDiskFull, volume.mountPoint, unwritable, fact.evidence);
         else if (volume.usedPercent >= nearlyFullPercent && volume.freeMib < enoughSystemMib)
-            report.add(u"storage.nearlyFull"_s, volume.mountPoint,
+            report.add(ProblemKind::StorageNearlyFull, volume.mountPoint,
                        Message::tr("%1 % of its space is used", {qint64(volume.usedPercent)}),
                        fact.evidence);
     }
     for (const RaidArray &array : storage.arrays) {
         if (array.members.contains(u'_'))
             report.add(
-                u"storage.raid"_s, array.name,
+                ProblemKind::RaidDegraded, array.name,
                 Message::tr("working disks: %1 of %2",
                             {qint64(array.members.count(u'U')), qint64(array.members.size())}),
                 fact.evidence);
     }
     if (fact.error && fact.error->kind != ErrorKind::Unreachable
         && fact.error->kind != ErrorKind::Cancelled)
-        report.all << makeProblem(u"storage.unchecked"_s, report.node.name.text(), fact.error->what,
-                                  fact.evidence);
+        report.all << makeProblem(ProblemKind::StorageUnchecked, report.node.name.text(),
+                                  fact.error->what, fact.evidence);
 }
 
 // Returns the volume groups of the failed pools. The ninth letter of lv_attr is the health
@@ -75,7 +76,7 @@ QStringList checkThinPools(StorageReport &report)
             continue;
         groups << volume.group;
         report.add(
-            u"storage.thinPool"_s, pathOf(volume),
+            ProblemKind::ThinPoolFailed, pathOf(volume),
             health == u"D"
                 ? Message::tr("it is out of space, so writes to its volumes fail")
                 : Message::tr("its metadata is full or damaged, so writes to its volumes fail"),
@@ -106,11 +107,11 @@ void checkThinPoolUsage(StorageReport &report, const QStringList &failedGroups)
             continue;
         if (pool.metadataPercent >= nearlyFullPercent)
             report.add(
-                u"storage.nearlyFull"_s, pool.path,
+                ProblemKind::StorageNearlyFull, pool.path,
                 Message::tr("%1 % of its metadata space is used", {qint64(pool.metadataPercent)}),
                 fact.evidence);
         else if (pool.dataPercent >= nearlyFullPercent && !isGroupOfPveStorage(report.node, group))
-            report.add(u"storage.nearlyFull"_s, pool.path,
+            report.add(ProblemKind::StorageNearlyFull, pool.path,
                        Message::tr("%1 % of its space is used", {qint64(pool.dataPercent)}),
                        fact.evidence);
     }
@@ -125,7 +126,7 @@ void checkThinPoolUsage(StorageReport &report, const QStringList &failedGroups)
     }
     if (!unread.isEmpty() && !fact.error)
         report.all << makeProblem(
-            u"storage.unchecked"_s, report.node.name.text(),
+            ProblemKind::StorageUnchecked, report.node.name.text(),
             Message::tr("dmsetup does not report the free space of %1", {unread.join(u", ")}),
             fact.evidence);
 }
@@ -150,11 +151,11 @@ void checkPveStorages(StorageReport &report, const QStringList &failedGroups)
         const bool holdsDisks
             = std::ranges::count(files->disks, storage.id, &GuestDisk::storage) > 0;
         if (!usage.activeStorages.contains(storage.id))
-            report.add(u"storage.inactive"_s, storage.id,
+            report.add(ProblemKind::StorageInactive, storage.id,
                        Message::tr("guests and backups cannot use it"), node.pveUsage.evidence);
         else if (used >= nearlyFullPercent)
-            report.add(used >= fullPercent && holdsDisks ? u"storage.full"_s
-                                                         : u"storage.nearlyFull"_s,
+            report.add(used >= fullPercent && holdsDisks ? ProblemKind::StorageFull
+                                                         : ProblemKind::StorageNearlyFull,
                        storage.id, Message::tr("%1 % of its space is used", {qint64(used)}),
                        node.pveUsage.evidence);
     }

@@ -15,41 +15,40 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-bool lacksGoodReading(const QString &code, const QString &name, const Machine &node)
+bool lacksGoodReading(ProblemKind kind, const QString &name, const Machine &node)
 {
-    if (code == u"disk.failing")
+    if (kind == ProblemKind::DiskFailing)
         return std::ranges::none_of(node.smart.value.value_or(SmartStatus()).disks,
                                     [&name](const SmartDisk &disk) {
                                         return disk.state == SmartState::Passed
                                             && (disk.serial == name || disk.name == name);
                                     });
-    if (code == u"storage.raid")
+    if (kind == ProblemKind::RaidDegraded)
         return !node.nodeStorage.value
             || !firstWith(node.nodeStorage.value->arrays, &RaidArray::name, name);
     // While a pool is suspended, the others are not read.
     const ZfsPools *pools = freshFact(node, node.zfsPools);
-    const bool isPoolFault
-        = code.startsWith(u"pool.") && code != u"pool.not-imported" && code != u"pool.unknown";
+    const bool isPoolFault = isPoolProblem(kind) && kind != ProblemKind::PoolNotImported
+        && kind != ProblemKind::PoolUnknown;
     return isPoolFault && pools && !firstWith(*pools, &ZfsPool::name, name)
         && !firstWith(*pools, &ZfsPool::health, u"SUSPENDED"_s);
 }
 
-std::optional<Problem> vanishedSubjectProblem(const QString &code, const QString &subject,
+std::optional<Problem> vanishedSubjectProblem(ProblemKind kind, const QString &subject,
                                               const ClusterSnapshot &snapshot)
 {
     const QString name = subject.section(u'@', 0, -2);
     const Machine &node = machineOf(snapshot, NodeName(subject.section(u'@', -1)));
-    if (!isMachineReachable(node) || !lacksGoodReading(code, name, node))
+    if (!isMachineReachable(node) || !lacksGoodReading(kind, name, node))
         return std::nullopt;
     return Problem{
-        .kind = problemTypeOf(code).kind,
+        .kind = kind,
         .subject = subject,
-        .verdict = VerdictKind::Data,
+        .state = VerdictState::Warning,
         .title = Message::tr("%1 no longer reported on %2", {name, node.name.text()}),
         .consequence = Message::tr("it was faulty, and has not been read as healthy since"),
         .nextStep = Message::tr("If you have replaced or removed it, accept this problem"),
-        .node = node.name,
-        .specificCode = code};
+        .node = node.name};
 }
 
 std::optional<Problem> barredResourceProblem(const QString &name, const Problems &problems)
@@ -74,11 +73,11 @@ void keepUnconfirmedProblems(Problems &problems, const HealthContext &context,
                              const ClusterSnapshot &snapshot)
 {
     for (const QString &id : context.announced) {
-        const QString code = id.section(u':', 0, 0);
+        const ProblemKind kind = problemKindOf(id.section(u':', 0, 0));
         const QString subject = id.section(u':', 1);
-        const std::optional<Problem> kept = code == codeOfKind(ProblemKind::GuestRestarted)
+        const std::optional<Problem> kept = kind == ProblemKind::GuestRestarted
             ? barredResourceProblem(subject, problems)
-            : vanishedSubjectProblem(code, subject, snapshot);
+            : vanishedSubjectProblem(kind, subject, snapshot);
         if (!kept)
             continue;
         Problem *listed = firstOf(problems, [&id](const Problem &problem) {

@@ -42,11 +42,7 @@ bool votesContradictMasterWins(const ClusterSnapshot &snapshot)
 
 Problem pendingRestartProblem(const NodeName &node, const QList<StartupSettings> &daemons)
 {
-    Problem problem{.kind = ProblemKind::RestartPending,
-                    .subject = node.text(),
-                    .state = VerdictState::Ok,
-                    .title = Message::tr("Restart pending on %1", {node.text()}),
-                    .node = node};
+    Problem problem{.kind = ProblemKind::RestartPending, .subject = node.text(), .node = node};
     MessageList changes;
     for (const StartupSettings &daemon : daemons) {
         changes << daemon.changes;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/corosyncproblems.h"
 
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 
 #include <algorithm>
 
@@ -43,7 +43,7 @@ Problems missingVoteProblems(const CorosyncQuorum &quorum, const EvidenceRef &ev
         const bool getsVote = nodeQdeviceFlags.registered && nodeQdeviceFlags.alive
             && nodeQdeviceFlags.votes && quorum.qdevice && quorum.qdevice->votes > 0;
         if (node.qdevice && !getsVote)
-            problems.add("corosync.thirdvote", node.name.text(),
+            problems.add(ProblemKind::NoThirdVote, node.name.text(),
                          message(missingQdeviceVoteText(nodeQdeviceFlags), {node.name.text()}));
     }
     return problems.all;
@@ -57,7 +57,7 @@ Problems downLinkProblems(const CorosyncLinks &links, const EvidenceRef &evidenc
             if (!link.enabled || link.connected)
                 continue;
             problems.add(
-                "corosync.link", QString::number(link.number),
+                ProblemKind::LinkDown, QString::number(link.number),
                 message(
                     link.to.isEmpty() ? QT_TRANSLATE_NOOP(
                         "Core",
@@ -81,7 +81,7 @@ Problems lostLinkProblems(const CorosyncLinkStats &stats, const EvidenceRef &evi
         const std::chrono::milliseconds within(
             link.recentLosses.since.msecsTo(link.recentLosses.last));
         if (link.connected && lost >= flappingThreshold)
-            problems.add("corosync.flapping", QString::number(link.number),
+            problems.add(ProblemKind::LinkFlapping, QString::number(link.number),
                          Message::tr("Cluster link %1 is flapping: down %2 times in %3",
                                      {QString::number(link.number), qint64(lost), within}));
     }

@@ -4,7 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/health/missedactivation.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/parse/corosyncconf.h"
 #include "core/stack/corosync/corosyncactivation.h"
 #include "core/stack/corosync/corosyncproblems.h"
@@ -27,12 +27,12 @@ void addVoteAndLinkProblems(Problems &problems, const Machine &node)
     if (quorum && !isQdeviceRemoved(*quorum, freshFact(node, node.configuration)))
         ofNode = missingVoteProblems(*quorum, node.corosync.evidence);
     const auto isAlreadyListed
-        = [&problems](QStringView id) { return firstWith(problems, &Problem::specificCode, id); };
+        = [&problems](ProblemKind kind) { return firstWith(problems, &Problem::kind, kind); };
     const CorosyncLinks *links = freshFact(node, node.corosyncLinks);
-    if (links && !isAlreadyListed(u"corosync.link"))
+    if (links && !isAlreadyListed(ProblemKind::LinkDown))
         ofNode << downLinkProblems(*links, node.corosyncLinks.evidence);
     const CorosyncLinkStats *stats = freshFact(node, node.corosyncLinkStats);
-    if (stats && !isAlreadyListed(u"corosync.flapping"))
+    if (stats && !isAlreadyListed(ProblemKind::LinkFlapping))
         ofNode << lostLinkProblems(*stats, node.corosyncLinkStats.evidence);
     for (const Problem &problem : std::as_const(ofNode)) {
         if (!firstWith(problems, &Problem::consequence, problem.consequence))
@@ -44,18 +44,18 @@ void addVoteAndLinkProblems(Problems &problems, const Machine &node)
 void addQuorumServerProblems(Problems &problems, const Machine &server,
                              const ClusterSnapshot &snapshot)
 {
-    const bool missed = firstWith(problems, &Problem::specificCode, u"corosync.thirdvote");
+    const bool missed = firstWith(problems, &Problem::kind, ProblemKind::NoThirdVote);
     if (!missed || server.kind != MachineKind::QuorumServer || !isMachineReachable(server))
         return;
     const std::optional<Error> &error = server.qnetd.error;
     if (error && error->kind == ErrorKind::CommandFailed)
-        problems << makeProblem(QStringLiteral("corosync.qnetd"), server.name.text(), error->what,
+        problems << makeProblem(ProblemKind::QuorumServiceFailed, server.name.text(), error->what,
                                 server.qnetd.evidence);
     const QnetdClusters *servedClusters = freshFact(server, server.qnetd);
     if (servedClusters && !snapshot.clusterName.isEmpty()
         && !servedClusters->names.contains(snapshot.clusterName))
         problems << makeProblem(
-            QStringLiteral("corosync.qnetd"), snapshot.clusterName,
+            ProblemKind::QuorumServiceFailed, snapshot.clusterName,
             Message::tr("No node of cluster %1 is connected to corosync-qnetd on %2",
                         {snapshot.clusterName, server.name.text()}),
             server.qnetd.evidence);
@@ -69,7 +69,7 @@ void addConfigDriftProblems(Problems &problems, const Machine &node)
     const CorosyncVersions *running = freshFact(node, node.corosyncVersions);
     if (isMachineReachable(node) && node.configuration.error
         && node.configuration.error->kind == ErrorKind::ParseFailed)
-        problems << makeProblem(QStringLiteral("corosync.broken"), node.name.text(),
+        problems << makeProblem(ProblemKind::CorosyncConfBroken, node.name.text(),
                                 Message::tr("corosync.conf on %1 is invalid. corosync is still "
                                             "running, but its next start will fail",
                                             {node.name.text()}),
@@ -77,7 +77,7 @@ void addConfigDriftProblems(Problems &problems, const Machine &node)
     else if (quorum && file && quorum->configVersion > 0 && file->version
              && *file->version != quint32(quorum->configVersion))
         problems << makeProblem(
-            QStringLiteral("corosync.version"), node.name.text(),
+            ProblemKind::CorosyncConfNotLoaded, node.name.text(),
             Message::tr(
                 "%1 has loaded version %2 of corosync.conf, but the file on disk is version %3",
                 {node.name.text(), qint64(quorum->configVersion), qint64(*file->version)}),
@@ -85,7 +85,7 @@ void addConfigDriftProblems(Problems &problems, const Machine &node)
     else if (running && running->token && file && file->totemToken && file->nodes.size() == 2
              && running->token != file->totemToken)
         problems << makeProblem(
-            QStringLiteral("corosync.version"), node.name.text(),
+            ProblemKind::CorosyncConfNotLoaded, node.name.text(),
             Message::tr("%1 uses a token timeout of %2, but corosync.conf has %3. To load "
                         "the file, run “corosync-cfgtool -R”",
                         {node.name.text(), *running->token, *file->totemToken}),
@@ -93,7 +93,7 @@ void addConfigDriftProblems(Problems &problems, const Machine &node)
     else if (running && running->consensus && file && file->totemConsensus
              && file->totemConsensus->count() > 0 && running->consensus != file->totemConsensus)
         problems << makeProblem(
-            QStringLiteral("corosync.version"), node.name.text(),
+            ProblemKind::CorosyncConfNotLoaded, node.name.text(),
             Message::tr("%1 uses a consensus timeout of %2, but corosync.conf has %3. To load "
                         "the file, run “corosync-cfgtool -R”",
                         {node.name.text(), *running->consensus, *file->totemConsensus}),
@@ -107,7 +107,7 @@ void addMissedVersionProblem(Problems &problems, const Machine &node,
     if (!version)
         return;
     problems << makeProblem(
-        QStringLiteral("corosync.missed"), node.name.text(),
+        ProblemKind::CorosyncConfMissed, node.name.text(),
         Message::tr(
             "%1 cannot rejoin without version %2 of corosync.conf. Run this command on it: %3",
             {node.name.text(), qint64(*version), corosyncRejoinCommand(node.name, snapshot)}),

@@ -88,7 +88,7 @@ void blameBans(Problem &stopped, const QList<PacemakerBan> &bans, Problems &prob
     if (stopped.guest > 0)
         stopped.remedy = Remedy::ClearConstraints;
     for (Problem &advice : problems) {
-        if (advice.specificCode == "pacemaker.ban"_L1
+        if (advice.kind == ProblemKind::BanLeft
             && firstWith(bans, &PacemakerBan::resource, advice.subject.section(u'/', 0, 0)))
             advice.explainedBy = stopped.id();
     }

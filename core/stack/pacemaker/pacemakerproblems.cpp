@@ -6,7 +6,7 @@
 #include "core/model/facts/nodehold.h"
 #include "core/model/facts/vm.h"
 #include "core/model/health/drbdfencing.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/sbdfencing.h"
@@ -27,7 +27,7 @@ void addFailedResources(ProblemCollector &problems, const PacemakerStatus &statu
         const QString name = alone ? resource.id : resource.within + u'/' + resource.id;
         const bool hasFailedNode = !resource.nodes.isEmpty();
         Problem &problem
-            = problems.add("pacemaker.failed", name,
+            = problems.add(ProblemKind::FailureRecorded, name,
                            message(hasFailedNode ? QT_TRANSLATE_NOOP("Core", "%1 has failed on %2")
                                                  : QT_TRANSLATE_NOOP("Core", "%1 has failed"),
                                    {name, resource.nodes.value(0).text()}));
@@ -48,7 +48,7 @@ int guestOf(const QString &resource, const PacemakerStatus &status)
 void addFencingProblems(ProblemCollector &problems, const PacemakerStatus &status)
 {
     if (status.options.fencing == false)
-        problems.add("pacemaker.fencing", {},
+        problems.add(ProblemKind::FencingDisabled, {},
                      Message::tr("Fencing is disabled (stonith-enabled=false). If the nodes "
                                  "lose contact, both may run the same resource"));
     for (const PacemakerFailure &failure : status.failures) {
@@ -57,7 +57,7 @@ void addFencingProblems(ProblemCollector &problems, const PacemakerStatus &statu
             continue;
         const QList<Argument> names{failure.resource, failure.node.text()};
         Problem &problem = problems.add(
-            "pacemaker.fencedevice", failure.resource,
+            ProblemKind::FenceDeviceFailed, failure.resource,
             Message::tr("The fence device %1 failed on %2. Fencing of its target node may fail",
                         names));
         problem.guest = guestOf(failure.resource, status);
@@ -72,7 +72,7 @@ void addFencingProblems(ProblemCollector &problems, const PacemakerStatus &statu
         if (!lastFailedFencing(node.name, status))
             continue;
         problems
-            .add("pacemaker.fencefailed", node.name.text(),
+            .add(ProblemKind::LastFencingFailed, node.name.text(),
                  Message::tr(
                      "The last attempt to fence %1 failed. Fix the device, then fence the node "
                      "again or run “stonith_admin --cleanup --history %1”.",
@@ -90,7 +90,7 @@ void addFailureRecordProblems(ProblemCollector &problems, const PacemakerStatus 
         if (isFenceDevice(resourcesNamed(failure.resource, status).value(0)))
             continue;
         problems
-            .add("pacemaker.failedaction", failure.resource,
+            .add(ProblemKind::FailedAction, failure.resource,
                  message(failure.reason.isEmpty()
                              ? QT_TRANSLATE_NOOP("Core", "Failed action: %1 of %2 on %3")
                              : QT_TRANSLATE_NOOP("Core", "Failed action: %1 of %2 on %3 (%4)"),
@@ -103,7 +103,7 @@ void addFailureRecordProblems(ProblemCollector &problems, const PacemakerStatus 
         if (!count.bansNode() || isFenceDevice(resourcesNamed(count.resource, status).value(0)))
             continue;
         problems
-            .add("pacemaker.failcount", count.resource,
+            .add(ProblemKind::FailCountReached, count.resource,
                  Message::tr("%1 has reached its migration-threshold on %2 and needs a cleanup",
                              {count.resource, count.node.text()}))
             .guest
@@ -120,7 +120,7 @@ void addManualFencings(ProblemCollector &problems, const PacemakerStatus &status
             continue;
         proven.insert(event.target);
         if (event.proof == FenceProof::Person)
-            problems.add("pacemaker.proof", event.target.text(),
+            problems.add(ProblemKind::ManualFencing, event.target.text(),
                          Message::tr("Fencing of %1 was confirmed manually, not by a fence device",
                                      {event.target.text()}));
     }
@@ -148,7 +148,7 @@ void addHeldNodes(ProblemCollector &problems, const PacemakerStatus &status)
         if (holdOf(node.name, status) == NodeHold::None)
             continue;
         Problem &problem = problems.add(
-            "node.held", node.name.text(),
+            ProblemKind::NodeHeld, node.name.text(),
             Message::tr("No resource starts on %1 until its data and its fencing are proved",
                         {node.name.text()}));
         problem.node = node.name;
@@ -159,7 +159,7 @@ void addHeldNodes(ProblemCollector &problems, const PacemakerStatus &status)
 void addFenceHandlerBan(ProblemCollector &problems, const PacemakerBan &ban)
 {
     Problem &problem = problems.add(
-        "pacemaker.drbdfence", ban.resource,
+        ProblemKind::DrbdConstraint, ban.resource,
         Message::tr("DRBD's fence-peer handler forbids promoting %1 on %2 (constraint %3)",
                     {ban.resource, ban.node.text(), ban.id}));
     problem.nextStep = Message::tr("Keep this constraint until both copies are in sync. DRBD's "
@@ -182,7 +182,7 @@ Problems pacemakerProblems(const PacemakerStatus &status, const EvidenceRef &evi
         if (!ban.id.startsWith(u"cli-ban-"))
             continue;
         Problem &problem = problems.add(
-            "pacemaker.ban", ban.resource,
+            ProblemKind::BanLeft, ban.resource,
             Message::tr(
                 "A move or ban command has banned %1 from %2, so it cannot fail over to that node",
                 {ban.resource, ban.node.text()}));
@@ -252,7 +252,7 @@ Problems pinProblems(const PacemakerPins &pins, const EvidenceRef &evidence,
     ProblemCollector problems{evidence};
     for (const PacemakerPin &pin : pins) {
         Problem &problem = problems.add(
-            "pacemaker.pin", pin.resource,
+            ProblemKind::PinLeft, pin.resource,
             message(pin.node.isEmpty() ? QT_TRANSLATE_NOOP(
                         "Core", "A move command left a location constraint that pins %1 to a node")
                                        : QT_TRANSLATE_NOOP(

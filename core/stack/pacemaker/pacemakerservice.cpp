@@ -16,17 +16,23 @@ namespace Core
 {
 namespace
 {
-Verdict failedResourceVerdict(const PacemakerResource &resource, const Placements &placements)
+Problem failedResourceProblem(const PacemakerResource &resource, const Placements &placements)
 {
     const QString name = displayName(resource);
     const Placement left = placements.value(name);
     const bool stillServes = resource.role == PacemakerRole::Promoted ? !left.promoted.isEmpty()
                                                                       : !left.nodes.isEmpty();
-    return {stillServes ? VerdictState::Warning : VerdictState::Bad,
-            Message::tr("%1 has failed on %2", {name, resource.nodes.value(0).text()}),
-            resource.blocked ? Message::tr(
-                "Pacemaker will not recover the resource until its failures are cleaned up")
-                             : Message::tr("Pacemaker is recovering it")};
+    return {.kind = ProblemKind::ResourceFailed,
+            .subject = name,
+            .state = stillServes ? VerdictState::Warning : VerdictState::Bad,
+            .title
+            = problemTitle(ProblemKind::ResourceFailed, {name, resource.nodes.first().text()}),
+            .consequence = resource.blocked
+                ? Message::tr(
+                    "Pacemaker will not recover the resource until its failures are cleaned up")
+                : Message::tr("Pacemaker is recovering it"),
+            .node = resource.nodes.first(),
+            .guest = isGuest(resource) ? idFromGuestName(resource.id) : 0};
 }
 
 struct CloneNames {
@@ -59,15 +65,9 @@ Problems stoppedCloneProblems(const PacemakerStatus &status)
 {
     QStringList names = clonesOf(status).stopped.values();
     names.sort();
-    const Verdict verdict{.headline = Message::tr("Stopped on every node: %1", {shortList(names)})};
     Problems problems;
     for (const QString &name : std::as_const(names))
-        problems << Problem{.kind = ProblemKind::ResourceStopped,
-                            .subject = name,
-                            .verdict = VerdictKind::Service,
-                            .state = VerdictState::Bad,
-                            .title = Message::tr("Stopped on every node: %1", {name}),
-                            .wording = verdict};
+        problems << Problem{.kind = ProblemKind::ResourceStopped, .subject = name};
     return problems;
 }
 
@@ -88,18 +88,12 @@ Problems resourceProblems(const PacemakerStatus &status, const EvidenceRef &evid
         if (isFenceDevice(resource) || !resource.failed || resource.nodes.isEmpty()
             || firstWith(problems, &Problem::subject, displayName(resource)))
             continue;
-        problems << problemFromVerdict(ProblemKind::ResourceFailed, displayName(resource),
-                                       VerdictKind::Service,
-                                       failedResourceVerdict(resource, placements));
-        problems.last().node = resource.nodes.first();
-        problems.last().guest = isGuest(resource) ? idFromGuestName(resource.id) : 0;
+        problems << failedResourceProblem(resource, placements);
     }
     problems << stoppedCloneProblems(status);
     if (noResourceCanRun(status))
         problems << Problem{
             .kind = ProblemKind::ClusterStopped,
-            .verdict = VerdictKind::Failover,
-            .title = Message::tr("No node may run resources"),
             .consequence = status.options.stopsAll
                 ? Message::tr("Pacemaker keeps every resource stopped (stop-all-resources=true)")
                 : Message::tr("every node is in standby"),
@@ -109,11 +103,8 @@ Problems resourceProblems(const PacemakerStatus &status, const EvidenceRef &evid
                 : Message::tr("Run “Start the whole cluster”, or end the standby")};
     if (status.options.stopsAll)
         problems.last().statusEntry = StatusEntry{QStringLiteral("pacemaker.stopped")};
-    for (Problem &problem : problems) {
+    for (Problem &problem : problems)
         problem.evidence = {evidence};
-        if (problem.wording)
-            problem.wording->evidence = problem.evidence;
-    }
     return problems;
 }
 

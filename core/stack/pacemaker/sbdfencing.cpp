@@ -3,7 +3,7 @@
 #include "core/stack/pacemaker/sbdfencing.h"
 
 #include "core/model/facts/freshfacts.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/prediction/clusterkind.h"
 
 namespace Core
@@ -117,7 +117,7 @@ Problems sbdDeviceProblems(const ClusterSnapshot &snapshot)
         for (const SbdDevice &device : node.reported.devices) {
             if (node.reported.mayReadDevices && !device.isReadable())
                 problems << makeProblem(
-                    u"sbd.device"_s, device.path + u'@' + node.machine.name.text(),
+                    ProblemKind::SbdDeviceUnreadable, device.path + u'@' + node.machine.name.text(),
                     Message::tr("fencing requires a majority of the SBD disks"), node.evidence);
         }
     }

@@ -40,7 +40,7 @@ Problem failedBackupProblem(const GuestView &guest, const GuestBackup &backup,
 {
     return {.kind = ProblemKind::BackupFailed,
             .subject = QString::number(guest.id),
-            .title = Message::tr("Backup of %1 failed", {longGuestName(guest.id, guest.name)}),
+            .name = longGuestName(guest.id, guest.name),
             .consequence = backupFailureText(backup.error),
             .nextStep = backupRemedy({guest}, snapshot),
             .guest = guest.id,
@@ -133,8 +133,7 @@ Problems overdueJobProblems(const Machine &node, const QList<GuestView> &without
 Problem missingBackupJobProblem(const QStringList &guests, const EvidenceRef &evidence)
 {
     return {.kind = ProblemKind::NoBackupJob,
-            .state = VerdictState::Ok,
-            .title = Message::tr("No backup job for %1", {shortList(guests, 4)}),
+            .title = problemTitle(ProblemKind::NoBackupJob, {shortList(guests, 4)}),
             .consequence = Message::tr("Replication also copies deletions and damaged files"),
             .evidence = {evidence},
             .nextStep = Message::tr("Add a job in Proxmox VE, under Datacenter, Backup")};
@@ -146,15 +145,12 @@ Problems unreadBackupLogProblems(const Machine &node)
     const PveTasks *tasks = freshFact(node, node.pveTasks);
     if (!tasks || !firstOf(*tasks, isConcludedBackup))
         return {};
-    return {Problem{.kind = ProblemKind::NoBackupJob,
+    return {Problem{.kind = ProblemKind::BackupUnchecked,
                     .subject = node.name.text(),
-                    .state = VerdictState::Ok,
-                    .title = Message::tr("Backup status unknown on %1", {node.name.text()}),
                     .consequence = node.pveBackups.error
                         ? node.pveBackups.error->what
                         : Message::tr("its backup logs have not been read yet"),
-                    .node = node.name,
-                    .specificCode = QStringLiteral("backup.unchecked")}};
+                    .node = node.name}};
 }
 } // namespace
 

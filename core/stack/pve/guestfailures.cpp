@@ -3,7 +3,7 @@
 #include "core/stack/pve/guestfailures.h"
 
 #include "core/model/facts/freshfacts.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/stack/pve/clustertasks.h"
 
 #include <QHash>
@@ -177,7 +177,7 @@ Problems haFailureProblems(const ClusterSnapshot &snapshot)
     for (auto failure = failures.cbegin(); failure != failures.cend(); ++failure) {
         const Machine &machine = machineOf(snapshot, failure->node);
         Problem problem = makeProblem(
-            QStringLiteral("pve.guestfailure"), QString::number(failure.key()),
+            ProblemKind::GuestTaskFailed, QString::number(failure.key()),
             Message::tr("Guest %1 needs attention. %2",
                         {QString::number(failure.key()), MessageList{summaryOf(*failure)}}),
             failure->upid.isEmpty() ? machine.pveHaMessages.evidence : machine.pveTasks.evidence);

@@ -9,7 +9,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/health/jobs.h"
 #include "core/model/health/newerwrites.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/stack/pve/haservices.h"
 
 #include <algorithm>
@@ -104,7 +104,7 @@ Problems pausedFailbackProblems(const ClusterSnapshot &snapshot)
                           guestsOn(name, snapshot).size());
     });
     Problem problem = makeProblem(
-        u"pve.failbackPaused"_s, {},
+        ProblemKind::FailbackPaused, {},
         Message::tr(
             "It was paused for the return of a node. Until it is resumed, HA moves no guest "
             "back to its preferred node, and does not balance the load"),

@@ -6,7 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/jobs.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/savedcopies.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/stack/pve/clustertasks.h"
@@ -143,7 +143,7 @@ std::optional<Problem> failingMoveProblem(int guest, const QList<ClusterTask> &m
         || (!isRunning && first->task.ended.secsTo(now) > moveIsRetriedWithin))
         return std::nullopt;
     Problem problem
-        = makeProblem(u"pve.moveFailing"_s, QString::number(guest),
+        = makeProblem(ProblemKind::MoveFailing, QString::number(guest),
                       Message::tr("the last %1 attempts have failed, and it stays on %2",
                                   {qint64(end - first), first->node.text()}),
                       machineOf(snapshot, first->node).pveTasks.evidence);
@@ -165,7 +165,6 @@ void addPveCauses(Problems &problems, const QList<GuestView> &guests,
                   const ClusterSnapshot &snapshot)
 {
     std::optional<QMap<int, GuestFailure>> failures; // sorting the tasks is expensive
-    bool hasAdvice = false;
     for (Problem &problem : problems) {
         if (problem.kind == ProblemKind::NodeLost)
             addStoppedFileSystemCause(problem, snapshot);
@@ -178,12 +177,6 @@ void addPveCauses(Problems &problems, const QList<GuestView> &guests,
             failures = guestFailuresOf(guests, snapshot, {});
         const auto failure = failures->constFind(guest->id);
         addGuestCause(problem, *guest, failure == failures->cend() ? nullptr : &*failure, snapshot);
-        hasAdvice = hasAdvice || problem.isAdvice();
-    }
-    for (Problem &problem : problems) {
-        // The common headline of the stopped guests has counted those that are now advice.
-        if (hasAdvice && isAboutStoppedGuest(problem))
-            problem.wording.reset();
     }
 }
 

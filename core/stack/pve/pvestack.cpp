@@ -4,7 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/health/poolhealth.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/proxmoxve.h"
@@ -85,7 +85,7 @@ Problems haFaultProblems(const ClusterSnapshot &snapshot)
         const std::optional<Error> &error = machine.pveHa.error;
         if (isMachineReachable(machine) && error && error->detail.contains(u"Permission denied"))
             problems << makeProblem(
-                QStringLiteral("pve.permissions"), node.text(),
+                ProblemKind::ClusterFilesUnreadable, node.text(),
                 Message::tr(
                     "The user on %1 has no permission to read /etc/pve, so the cluster state is "
                     "unknown. Log in as root, or allow this user to use sudo",
@@ -98,7 +98,7 @@ Problems haFaultProblems(const ClusterSnapshot &snapshot)
             || (status->services.isEmpty() && status->resources.isEmpty()))
             continue;
         problems << makeProblem(
-            QStringLiteral("pve.services"), node.text(),
+            ProblemKind::HaServicesDown, node.text(),
             Message::tr("HA cannot recover guests on %1: %2", {node.text(), MessageList{fault}}),
             machine.pveHa.evidence);
         problems.last().node = node;

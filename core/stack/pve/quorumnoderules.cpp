@@ -202,8 +202,6 @@ Problems quorumNodeProblems(const ClusterSnapshot &snapshot)
     const QString name = third->name.text();
     return {{.kind = ProblemKind::QuorumNodeEligible,
              .subject = name,
-             .verdict = VerdictKind::Failover,
-             .title = Message::tr("HA may place guests on %1", {name}),
              .consequence
              = Message::tr("no strict HA rule keeps these guests off the quorum server: %1",
                            {shortList(serviceIdsOf(services))}),

@@ -4,7 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/jobs.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -56,7 +56,7 @@ Problems leftoverStopProblems(const ClusterSnapshot &snapshot)
     for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!node.reported.awaitingClusterStart.isEmpty())
             return {makeProblem(
-                QStringLiteral("pve.unfinishedStop"), QString::fromLatin1(stoppedGuestsFile),
+                ProblemKind::StopUnfinished, QString::fromLatin1(stoppedGuestsFile),
                 Message::tr(
                     "A cluster stop has not finished. “Start the whole cluster” starts the guests "
                     "listed in %1. Delete that file to keep their current state",

@@ -4,7 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/missedactivation.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/model/prediction/isolatedvote.h"
 
 namespace Core
@@ -18,7 +18,7 @@ Problems voteTimeoutProblems(const ClusterSnapshot &snapshot)
     if (nodes.empty() || !snapshot.configuration || !hasUnsafeVoteTimeout(*snapshot.configuration))
         return {};
     return {makeProblem(
-        QStringLiteral("qdisk.poll"), {},
+        ProblemKind::SlowQuorumPoll, {},
         Message::tr("An isolated node can fence the healthy one, because quorum_dev_poll "
                     "is too long. Apply the fix from the Configuration page or “binomectl "
                     "lint”, activate the file, then restart cman on each node"),
@@ -31,7 +31,7 @@ Problems cmanProblems(const ClusterSnapshot &snapshot)
     Problems problems = voteTimeoutProblems(snapshot);
     for (const NodeName &node : nodesOf(snapshot)) {
         if (isHalfJoined(node, snapshot))
-            problems << makeProblem(QStringLiteral("cman.halfjoined"), node.text(),
+            problems << makeProblem(ProblemKind::HalfJoined, node.text(),
                                     halfJoinedAdvice(node, snapshot),
                                     machineOf(snapshot, node).members.evidence);
     }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/facts/firstof.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/problemfixes.h"
-#include "core/model/health/problemtypes.h"
 #include "gui/base/actionnotice.h"
 #include "gui/inspector/guestfacts.h"
 #include "gui/problems/problemlist.h"
@@ -114,9 +114,8 @@ private slots:
         QCOMPARE(screen.card(node2).tone, Tone::Ok);
         QVERIFY(!screen.banner.isVisible());
 
-        Core::Problem problem = Core::makeProblem(code, node2.text(), Core::message("the fault"));
-        if (!Core::problemTypeOf(code).title) // its verdict depends on the state of its subject
-            problem.verdict = Core::VerdictKind::Data;
+        Core::Problem problem = Core::makeProblem(Core::problemKindOf(code), node2.text(),
+                                                  Core::message("the fault"));
         screen.window.showPanel(u"diagnosis"_s);
         monitor.setSetupProblems({problem});
         ProblemList &list = screen.window.page().problems().list();
@@ -148,16 +147,19 @@ private slots:
               u"replication.outOfSync"_s, u"replica.first-run"_s, u"failover.blocked"_s,
               u"failover.designRisk"_s, u"failover.unknown"_s, u"fence.path"_s, u"C15"_s, u"C21"_s,
               u"corosync.broken"_s, u"configuration.warning"_s, u"storage.raid"_s}) {
-            Core::Problems problems{Core::makeProblem(code, u"node2"_s, {})};
+            Core::Problems problems{Core::makeProblem(Core::problemKindOf(code), u"node2"_s, {})};
             problems.first().node = SampleCluster::node(2);
             Core::addDefaultFixes(problems);
             QCOMPARE(primaryProblemFix(problems.first()).text, QString());
             QVERIFY2(!nextStepText(problems.first()).isEmpty(), qPrintable(code));
         }
-        QCOMPARE(setupStageOf(Core::makeProblem(u"health.host.interface"_s, u"node2"_s, {})),
-                 u"host-settings"_s);
-        QCOMPARE(primaryProblemFix(Core::makeProblem(u"health.host.dhcp"_s, u"node2"_s, {})).text,
-                 QString());
+        QCOMPARE(
+            setupStageOf(Core::makeProblem(Core::ProblemKind::InterfaceShadowed, u"node2"_s, {})),
+            u"host-settings"_s);
+        QCOMPARE(
+            primaryProblemFix(Core::makeProblem(Core::ProblemKind::LeasedAddress, u"node2"_s, {}))
+                .text,
+            QString());
     }
 
     void aLostNodeAndAllItsGuestsAreRed()

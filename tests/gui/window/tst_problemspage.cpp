@@ -4,7 +4,7 @@
 #include "core/incidents/incidentstore.h"
 #include "core/model/health/jobproblems.h"
 #include "core/model/health/jobs.h"
-#include "core/model/health/problemtypes.h"
+#include "core/model/health/problem.h"
 #include "core/plan/plan.h"
 #include "gui/actions/actionsheet.h"
 #include "gui/base/actionnotice.h"
@@ -154,7 +154,8 @@ private slots:
     void aProblemWithoutAPlanHasStepsInsteadOfAButton()
     {
         ProblemsDesk desk(SampleCluster::healthy());
-        desk.source.monitor().setSetupProblems({Core::makeProblem(u"C21"_s, u"r1"_s, {})});
+        desk.source.monitor().setSetupProblems(
+            {Core::makeProblem(Core::ProblemKind::UnsafeProtocol, u"r1"_s, {})});
         QVERIFY(desk.selectProblem(u"C21:r1"_s));
         QVERIFY(desk.button(u"fixProblem"_s).isHidden());
         QVERIFY(desk.details(u"problemFix"_s).startsWith(u"Set “protocol C”"));
@@ -171,7 +172,7 @@ private slots:
         QVERIFY(results.size() > 1);
         window.showPanel(u"configuration"_s);
         emit window.page().problems().revealRequested(
-            {.title = results.last().text, .specificCode = u"configuration.warning"_s});
+            {.kind = Core::ProblemKind::ConfigurationWarning, .title = results.last().text});
         const QListWidget &list = window.configuration()->findings().list();
         QTRY_VERIFY(list.currentItem());
         QVERIFY(list.currentItem()->text().endsWith(Core::rendered(results.last().text)));
@@ -248,8 +249,8 @@ private slots:
         const Theme theme;
         ProblemList list(theme, nullptr);
         list.setRows(
-            Core::problemRowsOf({Core::Problem{.title = Core::message("master_wins is not set"),
-                                               .specificCode = u"configuration.warning"_s}}),
+            Core::problemRowsOf({Core::Problem{.kind = Core::ProblemKind::ConfigurationWarning,
+                                               .title = Core::message("master_wins is not set")}}),
             {});
         QCOMPARE(list.topLevelItem(1)->text(ProblemList::Description),
                  u"Configuration: master_wins is not set"_s);
@@ -259,7 +260,8 @@ private slots:
     {
         ProblemsDesk desk(SampleCluster::healthy());
         desk.source.monitor().setSetupProblems(
-            {Core::makeProblem(u"C23"_s, u"r8"_s, {}), Core::makeProblem(u"C23"_s, u"r9"_s, {})});
+            {Core::makeProblem(Core::ProblemKind::EndlessBootWait, u"r8"_s, {}),
+             Core::makeProblem(Core::ProblemKind::EndlessBootWait, u"r9"_s, {})});
         desk.selectProblem(u"C23:r9"_s);
         QVERIFY(desk.details(u"problemIds"_s).contains(u"cause:boot-wait"));
         desk.button(u"acceptProblem"_s).click();

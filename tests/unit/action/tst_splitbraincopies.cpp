@@ -130,7 +130,7 @@ private slots:
         VERIFY_FINDING(planRestore(m_request, now()), Warning, "restore.oneNode");
         VERIFY_FAILS(restore(), "restored on node2 only");
         QVERIFY(m_shell->runs(2, 101));
-        QCOMPARE(rendered(repairNotices(now()).value(0).verdict.headline),
+        QCOMPARE(rendered(repairNotices(now()).value(0).title),
                  u"Guest 101: restored on one node"_s);
     }
 

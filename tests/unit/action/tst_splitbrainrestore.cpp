@@ -174,8 +174,8 @@ private slots:
         for (const RepairStage stage : {RepairStage::Saved, RepairStage::Discarding}) {
             changeRecord(now(), [stage](RepairRecord &record) { record.stage = stage; });
             QString advice;
-            for (const RepairNotice &notice : repairNotices(now()))
-                advice += rendered(notice.verdict.reason);
+            for (const Problem &notice : repairNotices(now()))
+                advice += rendered(notice.consequence);
             QCOMPARE(advice.contains(u"Restart the repair"), stage == RepairStage::Saved);
             QVERIFY(!advice.contains(u"Finish it first"));
         }

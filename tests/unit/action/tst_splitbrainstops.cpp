@@ -275,7 +275,7 @@ void TstSplitBrainStops::aResyncInTheWrongDirectionIsDisconnected()
     QVERIFY(shell.hasSent("node1# drbdadm disconnect r1"));
     QCOMPARE(peerIn(shell.snap, 1, 1).connection, alone);
     QCOMPARE(peerIn(shell.snap, 2, 1).connection, alone);
-    QCOMPARE(repairNotices(shell.snap).value(0).kind, NoticeKind::KeptChanged);
+    QCOMPARE(repairNotices(shell.snap).value(0).kind, ProblemKind::KeptChanged);
 }
 
 // A short resync can end between two polls.
@@ -287,7 +287,7 @@ void TstSplitBrainStops::anUnobservedReverseResyncFailsVerification()
             shell.uuids[node(1)] = victim;
     });
     VERIFY_FAILS(shell.repair(), "wrong direction");
-    QCOMPARE(repairNotices(shell.snap).value(0).kind, NoticeKind::KeptChanged);
+    QCOMPARE(repairNotices(shell.snap).value(0).kind, ProblemKind::KeptChanged);
 }
 
 void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
@@ -296,11 +296,12 @@ void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
     shell.before(u"--discard-my-data"_s, [&shell] { shell.write(node(1), disk101, "damaged"); });
     VERIFY_FAILS(shell.repair(), "r1vg/vm-101-disk-1 on node1 changed");
     VERIFY_DONE(shell.repair({.resource = r1}));
-    const Verdict data = repairNotices(shell.snap).value(0).verdict;
+    const Verdict data = verdictOf(repairNotices(shell.snap).value(0));
     QCOMPARE(data.state, VerdictState::Bad);
     QCOMPARE(rendered(data.headline), u"Unexpected data change in r1"_s);
     QVERIFY(!savedVersions(shell.snap).constFirst().isRecommended());
 }
 
 BINOME_TEST(TstSplitBrainStops)
+#include "core/model/health/problemverdict.h"
 #include "tst_splitbrainstops.moc"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/acceptances.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/problemrows.h"
-#include "core/model/health/problemtypes.h"
 #include "core/report/keyfigures.h"
 #include "core/report/milestones.h"
 #include "tests/testmain.h"
@@ -228,8 +228,9 @@ private slots:
 
     void problemsWithOneFixShareARowUnlessAccepted()
     {
-        Problems problems{makeProblem(u"C20"_s, u"r1"_s, {}), makeProblem(u"C23"_s, u"r1"_s, {}),
-                          makeProblem(u"C20"_s, u"r2"_s, {})};
+        Problems problems{makeProblem(ProblemKind::NoDrbdFencing, u"r1"_s, {}),
+                          makeProblem(ProblemKind::EndlessBootWait, u"r1"_s, {}),
+                          makeProblem(ProblemKind::NoDrbdFencing, u"r2"_s, {})};
         QCOMPARE(problemRowsOf(problems).size(), 2);
         QCOMPARE(logText(problemRowsOf(problems).constFirst().title),
                  u"No DRBD fencing (r1, r2)"_s);

@@ -6,8 +6,8 @@
 #include "core/incidents/incidentexchange.h"
 #include "core/incidents/incidentfile.h"
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/problem.h"
 #include "core/model/health/problemlinks.h"
-#include "core/model/health/problemtypes.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/stacks.h"
@@ -46,12 +46,6 @@ QStringList allProblemCodes()
     QStringList codes;
     for (const ProblemType &type : problemTypes())
         codes << QString::fromLatin1(type.code);
-    for (size_t state = 1; state < enumWords<PoolState>.size(); ++state)
-        codes << u"pool."_s + word(PoolState(state));
-    for (size_t state = 1; state < enumWords<ReplicaState>.size(); ++state)
-        codes << u"replica."_s + word(ReplicaState(state));
-    for (int kind = 0; kind <= int(NoticeKind::AutoDiscard); ++kind)
-        codes << RepairNotice{.kind = NoticeKind(kind)}.findingId();
     return codes;
 }
 } // namespace
@@ -191,7 +185,7 @@ private slots:
                 .value()
                 .acceptances;
         };
-        const Acceptance first = createAcceptance({.specificCode = u"pool.degraded"_s}, u"root"_s,
+        const Acceptance first = createAcceptance({.kind = ProblemKind::PoolDegraded}, u"root"_s,
                                                   u"known"_s, {}, Sample::at(0))
                                      .value();
         const Acceptance later = revokedAcceptance(first, Sample::at(5));
@@ -257,7 +251,7 @@ private slots:
 
     void aMissingFailoverWithAnotherCauseDoesNotHideABrokenFencePath()
     {
-        const Problem path{.subject = u"node1"_s, .specificCode = u"fence.path"_s};
+        const Problem path{.kind = ProblemKind::FencePathBroken, .subject = u"node1"_s};
         const Problem noFailover{.kind = ProblemKind::NoFailover,
                                  .unmet = {RequirementKind::Fencing}};
         Problems alone{noFailover, path};

@@ -132,10 +132,10 @@ private slots:
         Problems problems{{.kind = ProblemKind::NoFailover,
                            .subject = u"node1"_s,
                            .unmet = {RequirementKind::Fencing}},
-                          {.subject = u"node2"_s, .specificCode = u"fence.path"_s},
-                          {.subject = u"node1"_s, .specificCode = u"fence.path"_s},
-                          {.subject = u"node2"_s, .specificCode = u"corosync.thirdvote"_s},
-                          {.subject = u"node2"_s, .specificCode = u"pve.services"_s}};
+                          {.kind = ProblemKind::FencePathBroken, .subject = u"node2"_s},
+                          {.kind = ProblemKind::FencePathBroken, .subject = u"node1"_s},
+                          {.kind = ProblemKind::NoThirdVote, .subject = u"node2"_s},
+                          {.kind = ProblemKind::HaServicesDown, .subject = u"node2"_s}};
         linkProblems(problems);
         QCOMPARE(problems[1].explainedBy, problems[0].id());
         for (const Problem &other : problems.mid(2))
@@ -165,7 +165,7 @@ private slots:
         cluster.show(blocked, 200);
         QCOMPARE(cluster.messages, QStringList());
         cluster.monitor.setSetupProblems(
-            {{.subject = u"pdu"_s, .specificCode = u"pacemaker.fencedevice"_s}});
+            {{.kind = ProblemKind::FenceDeviceFailed, .subject = u"pdu"_s}});
         cluster.show(withBrokenPathToNode1(ErrorKind::Unreachable), 70); // any new snapshot
         QCOMPARE(cluster.latest().problems, QStringList{u"pacemaker.fencedevice:pdu"_s});
     }

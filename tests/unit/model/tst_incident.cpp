@@ -129,8 +129,7 @@ private slots:
         const auto off = urgentProblem(withBmc(s, PowerState::Off), cutAt.addSecs(5));
         QCOMPARE(off->verdict, VerdictKind::Service);
         QCOMPARE(off->state, VerdictState::Bad);
-        QVERIFY2(inEnglish(off->wording.value_or(Verdict()).reason).contains(u"100"),
-                 qPrintable(inEnglish(off->wording.value_or(Verdict()).reason)));
+        QVERIFY(off->outage.down().contains(u"100"));
     }
 
     void lostQuorumIsReported()

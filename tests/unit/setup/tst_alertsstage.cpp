@@ -32,7 +32,7 @@ QString watcherAdviceOf(SetupSample::WatchedMachines &machines)
     checks.check();
     QSignalSpy(&checks, &SetupChecks::finished).wait();
     for (const Problem &problem : checks.problems()) {
-        if (problem.specificCode == u"alerts.noWatcher")
+        if (problem.kind == ProblemKind::NoWatcher)
             return logText(problem.title);
     }
     return {};

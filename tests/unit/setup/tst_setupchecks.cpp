@@ -53,7 +53,7 @@ private slots:
         QFile::remove(setupHistoryPath(profile.name));
         const auto failuresIn = [](Problems problems) {
             problems.removeIf(
-                [](const Problem &problem) { return problem.code() != u"setup.failed"; });
+                [](const Problem &problem) { return problem.kind != ProblemKind::SetupFailed; });
             QStringList texts;
             for (const Problem &problem : std::as_const(problems))
                 texts << logText(problem.title) + u": "_s + logText(problem.consequence);

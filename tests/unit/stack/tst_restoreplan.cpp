@@ -69,7 +69,7 @@ private slots:
     {
         const ClusterSnapshot snapshot = withHoldOnN2("binome-hold-").snapshot();
         const Problems problems = kindOf(snapshot).checks(snapshot);
-        const Problem *held = firstWith(problems, &Problem::specificCode, u"node.held"_s);
+        const Problem *held = firstWith(problems, &Problem::kind, ProblemKind::NodeHeld);
         QVERIFY(held && held->node == n2);
         QCOMPARE(logText(restorationOf(n2, snapshot).title), u"Allow guests on n2"_s);
         QVERIFY(!findingText(restorationOf(n1, snapshot).findings, "restore.peerHeld").isEmpty());
