@@ -259,7 +259,7 @@ Problems untestedFailoverProblems(const QList<IncidentRecord> &incidents, const 
              .consequence
              = Message::tr("Binôme has no record of a drill or a real failover in the last year"),
              .nextStep = Message::tr("Run a drill from the Failover page"),
-             .remedy = Remedy::RunDrill,
+             .remedy = VerbKind::DrillPowerLoss,
              .node = guest->hosts.first()}};
 }
 } // namespace Core

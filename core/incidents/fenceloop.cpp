@@ -62,7 +62,7 @@ Problems FenceLoop::problems(const QDateTime &now) const
              .summary = Message::tr("Fence loop: the nodes keep fencing each other"),
              .nextStep
              = Message::tr("Power off %1 until the cluster link is repaired", {victim.text()}),
-             .remedy = Remedy::PowerOff,
+             .remedy = VerbKind::PowerOff,
              .node = victim}};
 }
 } // namespace Core

@@ -250,7 +250,7 @@ IncidentCondition generalCondition(const Problem &problem)
         .severity = std::max(problem.state, VerdictState::Warning),
         .delay = alertDelayOf(problem),
         .cause = {detail, causeEvidenceFrom(problem.title, problem.evidence)},
-        .guest = problem.remedy == Remedy::Migrate ? 0 : problem.guest,
+        .guest = problem.remedy == VerbKind::Migrate ? 0 : problem.guest,
         .title = problem.title,
         .removesOnlyMargin
         = problem.verdict == VerdictKind::Failover && problem.state != VerdictState::Unknown,

@@ -56,7 +56,7 @@ Problems RisingFailures::problems(const QDateTime &now) const
                 : Message::tr("its fail count has risen to %1", {qint64(last.count)}),
             .evidence = {last.evidence},
             .nextStep = Message::tr("Find the cause in its log, then clean up its failures"),
-            .remedy = Remedy::ResetService,
+            .remedy = VerbKind::RecoverService,
             .node = last.node,
             .guest = idFromGuestName(last.name)};
         if (last.count >= infiniteFailCount)

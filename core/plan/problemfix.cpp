@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/plan/problemfix.h"
 
-#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
 
@@ -12,46 +11,6 @@ namespace Core
 {
 namespace
 {
-std::optional<VerbKind> verbOfRemedy(Remedy remedy)
-{
-    using Row = std::pair<Remedy, VerbKind>;
-    constexpr std::array verbs{
-        Row{Remedy::AckFence, VerbKind::AckFence},
-        Row{Remedy::LowerVotes, VerbKind::LowerVotes},
-        Row{Remedy::PowerOn, VerbKind::PowerOn},
-        Row{Remedy::PowerOff, VerbKind::PowerOff},
-        Row{Remedy::ResetService, VerbKind::RecoverService},
-        Row{Remedy::RestartDaemons, VerbKind::RestartDaemons},
-        Row{Remedy::RunDrill, VerbKind::DrillPowerLoss},
-        Row{Remedy::EndMaintenance, VerbKind::EndMaintenance},
-        Row{Remedy::ArmHa, VerbKind::ArmHa},
-        Row{Remedy::StartGuest, VerbKind::StartGuest},
-        Row{Remedy::Unfreeze, VerbKind::ThawService},
-        Row{Remedy::ClearConstraints, VerbKind::ClearBans},
-        Row{Remedy::Replicate, VerbKind::Replicate},
-        Row{Remedy::AttachDisk, VerbKind::Attach},
-        Row{Remedy::RestoreVotes, VerbKind::RestoreVotes},
-        Row{Remedy::JoinCluster, VerbKind::JoinCluster},
-        Row{Remedy::StartCluster, VerbKind::ColdStart},
-        Row{Remedy::RestoreNode, VerbKind::RestoreNode},
-        Row{Remedy::PauseReplication, VerbKind::PauseReplication},
-        Row{Remedy::DiscardWrites, VerbKind::DiscardWrites},
-        Row{Remedy::ReplaceDisk, VerbKind::ReplaceDisk},
-        Row{Remedy::StartOlderCopy, VerbKind::EnableService},
-        Row{Remedy::DisableGuest, VerbKind::DisableService},
-        Row{Remedy::Disconnect, VerbKind::Disconnect},
-        Row{Remedy::Demote, VerbKind::Secondary},
-        Row{Remedy::Promote, VerbKind::Primary},
-        Row{Remedy::TakeOver, VerbKind::TakeOverGuest},
-        Row{Remedy::Migrate, VerbKind::Migrate},
-    };
-    constexpr std::array withoutVerb{Remedy::None, Remedy::RepairSplitBrain, Remedy::ResumeJob,
-                                     Remedy::AbandonJob};
-    static_assert(verbs.size() + withoutVerb.size() == enumWords<Remedy>.size());
-    const Row *row = firstWith(verbs, &Row::first, remedy);
-    return row ? std::optional(row->second) : std::nullopt;
-}
-
 NodeName nodeForClusterWideFix(const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> nodes = nodesOf(snapshot);
@@ -68,7 +27,7 @@ NodeName nodeForClusterWideFix(const ClusterSnapshot &snapshot)
 
 std::optional<Verb> fixOf(const Problem &problem, const ClusterSnapshot &snapshot)
 {
-    const std::optional<VerbKind> kind = verbOfRemedy(problem.remedy);
+    const std::optional<VerbKind> kind = problem.remedy.verb;
     if (!kind)
         return std::nullopt;
     if (kind == VerbKind::DiscardWrites)

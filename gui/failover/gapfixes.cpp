@@ -168,7 +168,7 @@ private:
         if (!scenarioIncludes(GuestImpact::FenceRace) && !scenarioIncludes(GuestImpact::FenceLoop))
             return;
         for (const Core::Problem &problem : m_view.health.problems) {
-            if (problem.remedy == Core::Remedy::RestartDaemons)
+            if (problem.remedy == Core::VerbKind::RestartDaemons)
                 addPlanFix(Core::rendered(problem.title), tr("Restart services…"),
                            {.kind = Core::VerbKind::RestartDaemons, .node = problem.node});
         }

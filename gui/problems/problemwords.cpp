@@ -7,6 +7,7 @@
 #include "core/model/facts/vm.h"
 #include "gui/base/words.h"
 
+#include "core/plan/verbs.h"
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
@@ -112,94 +113,67 @@ QString acceptanceSentence(const Core::Acceptance &acceptance)
 
 namespace
 {
-QString guestRemedyText(const Core::Problem &problem)
+// %1 is the resource for a verb of DRBD, and otherwise the node.
+const char *remedyLabel(Core::Remedy remedy)
 {
-    if (problem.remedy == Core::Remedy::Unfreeze)
-        return ProblemWords::tr("Unfreeze…");
-    // The number of a Pacemaker resource means nothing to users.
-    const bool hasId = !Core::isIdFromGuestName(problem.guest);
-    if (problem.remedy == Core::Remedy::Migrate)
-        return hasId ? ProblemWords::tr("Migrate %1…").arg(problem.guest)
-                     : ProblemWords::tr("Migrate…");
-    return hasId ? ProblemWords::tr("Reset %1…").arg(problem.guest) : ProblemWords::tr("Clean up…");
-}
-
-QString copyRemedyText(const Core::Problem &problem)
-{
-    if (problem.remedy == Core::Remedy::StartOlderCopy)
-        return ProblemWords::tr("Start from the older copy…");
-    if (problem.remedy == Core::Remedy::TakeOver)
-        return ProblemWords::tr("Take over…");
-    if (problem.remedy == Core::Remedy::DisableGuest)
-        return ProblemWords::tr("Keep it stopped…");
-    if (problem.remedy == Core::Remedy::Disconnect)
-        return ProblemWords::tr("Disconnect %1…").arg(problem.resource.text());
-    if (problem.remedy == Core::Remedy::Demote)
-        return ProblemWords::tr("Make %1 Secondary…").arg(problem.resource.text());
-    return ProblemWords::tr("Make %1 Primary…").arg(problem.resource.text());
+    using Core::Remedy;
+    using Core::VerbKind;
+    using Label = std::pair<Remedy, const char *>;
+    static constexpr std::array labels{
+        Label{VerbKind::AckFence, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Confirm %1 is off…")},
+        Label{VerbKind::LowerVotes, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Force quorum on %1…")},
+        Label{VerbKind::PowerOn, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Power on %1…")},
+        Label{VerbKind::PowerOff, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Power off %1…")},
+        Label{VerbKind::RestoreNode, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Restore redundancy…")},
+        Label{VerbKind::PauseReplication,
+              QT_TRANSLATE_NOOP("Gui::ProblemWords", "Pause replication…")},
+        Label{VerbKind::DiscardWrites, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Discard…")},
+        Label{VerbKind::ReplaceDisk, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Replace disk…")},
+        Label{VerbKind::RestartDaemons,
+              QT_TRANSLATE_NOOP("Gui::ProblemWords", "Restart services…")},
+        Label{VerbKind::DrillPowerLoss, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Run a drill…")},
+        Label{VerbKind::ThawService, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Unfreeze…")},
+        Label{VerbKind::StartGuest, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Start…")},
+        Label{VerbKind::ColdStart, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Start…")},
+        Label{VerbKind::EnableService,
+              QT_TRANSLATE_NOOP("Gui::ProblemWords", "Start from the older copy…")},
+        Label{VerbKind::TakeOverGuest, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Take over…")},
+        Label{VerbKind::DisableService, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Keep it stopped…")},
+        Label{VerbKind::Disconnect, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Disconnect %1…")},
+        Label{VerbKind::Secondary, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Make %1 Secondary…")},
+        Label{VerbKind::Primary, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Make %1 Primary…")},
+        Label{VerbKind::ClearBans, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Clear constraints…")},
+        Label{VerbKind::Replicate, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Replicate…")},
+        Label{VerbKind::Attach, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Attach…")},
+        Label{VerbKind::RestoreVotes, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Restore the votes…")},
+        Label{VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Join…")},
+        Label{VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Gui::ProblemWords", "End maintenance…")},
+        Label{VerbKind::ArmHa, QT_TRANSLATE_NOOP("Gui::ProblemWords", "End maintenance…")},
+        Label{Remedy::RepairSplitBrain, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Repair…")},
+        Label{Remedy::ResumeJob, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Resume…")},
+        Label{Remedy::AbandonJob, QT_TRANSLATE_NOOP("Gui::ProblemWords", "Abandon…")},
+    };
+    const Label *label = Core::firstWith(labels, &Label::first, remedy);
+    return label ? label->second : QT_TRANSLATE_NOOP("Gui::ProblemWords", "Fix…");
 }
 } // namespace
 
 QString remedyText(const Core::Problem &problem)
 {
-    switch (problem.remedy) {
-    case Core::Remedy::None:
+    if (problem.remedy == Core::Remedy::None)
         return {};
-    case Core::Remedy::AckFence:
-        return ProblemWords::tr("Confirm %1 is off…").arg(problem.node.text());
-    case Core::Remedy::LowerVotes:
-        return ProblemWords::tr("Force quorum on %1…").arg(problem.node.text());
-    case Core::Remedy::PowerOn:
-        return ProblemWords::tr("Power on %1…").arg(problem.node.text());
-    case Core::Remedy::RestoreNode:
-        return ProblemWords::tr("Restore redundancy…");
-    case Core::Remedy::PauseReplication:
-        return ProblemWords::tr("Pause replication…");
-    case Core::Remedy::DiscardWrites:
-        return ProblemWords::tr("Discard…");
-    case Core::Remedy::ReplaceDisk:
-        return ProblemWords::tr("Replace disk…");
-    case Core::Remedy::PowerOff:
-        return ProblemWords::tr("Power off %1…").arg(problem.node.text());
-    case Core::Remedy::RestartDaemons:
-        return ProblemWords::tr("Restart services…");
-    case Core::Remedy::ResumeJob:
-        return ProblemWords::tr("Resume…");
-    case Core::Remedy::AbandonJob:
-        return ProblemWords::tr("Abandon…");
-    case Core::Remedy::RunDrill:
-        return ProblemWords::tr("Run a drill…");
-    case Core::Remedy::RepairSplitBrain:
-        return ProblemWords::tr("Repair…");
-    case Core::Remedy::ResetService:
-    case Core::Remedy::Migrate:
-    case Core::Remedy::Unfreeze:
-        return guestRemedyText(problem);
-    case Core::Remedy::StartGuest:
-    case Core::Remedy::StartCluster:
-        return ProblemWords::tr("Start…");
-    case Core::Remedy::StartOlderCopy:
-    case Core::Remedy::DisableGuest:
-    case Core::Remedy::Disconnect:
-    case Core::Remedy::Demote:
-    case Core::Remedy::Promote:
-    case Core::Remedy::TakeOver:
-        return copyRemedyText(problem);
-    case Core::Remedy::ClearConstraints:
-        return ProblemWords::tr("Clear constraints…");
-    case Core::Remedy::Replicate:
-        return ProblemWords::tr("Replicate…");
-    case Core::Remedy::AttachDisk:
-        return ProblemWords::tr("Attach…");
-    case Core::Remedy::RestoreVotes:
-        return ProblemWords::tr("Restore the votes…");
-    case Core::Remedy::JoinCluster:
-        return ProblemWords::tr("Join…");
-    case Core::Remedy::EndMaintenance:
-    case Core::Remedy::ArmHa:
-        return ProblemWords::tr("End maintenance…");
-    }
-    return {};
+    // The number of a Pacemaker resource means nothing to users.
+    const bool hasId = !Core::isIdFromGuestName(problem.guest);
+    if (problem.remedy == Core::VerbKind::Migrate)
+        return hasId ? ProblemWords::tr("Migrate %1…").arg(problem.guest)
+                     : ProblemWords::tr("Migrate…");
+    if (problem.remedy == Core::VerbKind::RecoverService)
+        return hasId ? ProblemWords::tr("Reset %1…").arg(problem.guest)
+                     : ProblemWords::tr("Clean up…");
+    const bool isOfDrbd = problem.remedy.verb
+        && Core::entryOf(*problem.remedy.verb).place == Core::VerbPlace::DrbdSide;
+    return ProblemWords::tr(remedyLabel(problem.remedy))
+        .replace(u"%1"_s, isOfDrbd ? problem.resource.text() : problem.node.text());
 }
 
 const Core::Problem &fixableMemberOf(const Core::ProblemRow &row)

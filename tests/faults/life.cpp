@@ -226,10 +226,10 @@ bool Life::runOfferedJob()
     }
     const Problems problems = m_watcher.monitor().view().health.problems;
     for (const Problem &problem : problems) {
-        if (problem.remedy != Remedy::RestoreNode && problem.remedy != Remedy::ReplaceDisk)
+        if (problem.remedy != VerbKind::RestoreNode && problem.remedy != VerbKind::ReplaceDisk)
             continue;
-        const Verb verb{problem.remedy == Remedy::RestoreNode ? VerbKind::RestoreNode
-                                                              : VerbKind::ReplaceDisk,
+        const Verb verb{problem.remedy == VerbKind::RestoreNode ? VerbKind::RestoreNode
+                                                                : VerbKind::ReplaceDisk,
                         problem.node};
         const ActionPlan plan = m_cluster.plan(verb);
         if (plan.blocked() || firstWith(plan.findings, &Finding::id, u"restore.power"_s))

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/faults/pairoperator.h"
 
+#include "core/ctl/output/remedyword.h"
 #include "core/model/health/healthassessment.h"
 #include "core/plan/problemfix.h"
 #include "core/stack/jobplans.h"
@@ -143,7 +144,8 @@ bool PairOperator::takeNextStep(Losses losses)
     m_obstacles.clear();
     for (const Problem &problem : inOrderOfAttention(openConsole().health.problems)) {
         const QString sentence = logText(problem.nextStep);
-        m_obstacles << u"%1 [%2]: %3"_s.arg(problem.id(), word(problem.remedy), sentence);
+        m_obstacles << u"%1 [%2]: %3"_s.arg(problem.id(), Ctl::remedyWord(problem.remedy),
+                                            sentence);
         if (follow(sentence, problem, losses))
             return true;
         for (const ActionPlan &plan : plansOfRemedy(problem)) {

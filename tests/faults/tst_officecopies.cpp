@@ -72,7 +72,7 @@ private slots:
         QVERIFY(logText(onlyCopy.consequence).contains(u"node2 has the only copy"));
         for (const Problem &problem : office.problems()) {
             if (problem.guest == 200)
-                QCOMPARE(problem.remedy, Remedy::TakeOver);
+                QCOMPARE(problem.remedy, VerbKind::TakeOverGuest);
         }
         for (const VerbKind kind : {VerbKind::StartGuest, VerbKind::Migrate, VerbKind::Replicate}) {
             const QString refusal = office.run(office.cluster.plan({.kind = kind, .vmid = 200}));
@@ -86,10 +86,10 @@ private slots:
         FailedOffice office(Watched::No,
                             u"on node1 zfs snapshot rpool/data/subvol-200-disk-0@mine; wait 1000; "
                             "power-off node1; wait 300; replication-snapshots-destroy 200"_s);
-        QCOMPARE(office.problem(u"data.newerWrites:200"_s).remedy, Remedy::PauseReplication);
+        QCOMPARE(office.problem(u"data.newerWrites:200"_s).remedy, VerbKind::PauseReplication);
         QCOMPARE(office.run(office.plan(VerbKind::PauseReplication)), QString());
         office.cluster.play(u"power-on node1; wait 300"_s);
-        QCOMPARE(office.problem(u"data.newerWrites:200"_s).remedy, Remedy::RestoreNode);
+        QCOMPARE(office.problem(u"data.newerWrites:200"_s).remedy, VerbKind::RestoreNode);
         const Problem paused = office.problem(u"replica.disabled:200"_s);
         QVERIFY(logText(paused.nextStep).contains(u"restore node1"));
         QCOMPARE(paused.remedy, Remedy::None);
@@ -207,7 +207,7 @@ private slots:
         QCOMPARE(office.run(office.cluster.plan({VerbKind(verb), first})), QString());
         office.cluster.pass(40min);
         QCOMPARE(office.erasedVolumes(), QStringList());
-        QCOMPARE(office.problem(u"data.newerWrites:101"_s).remedy, Remedy::RestoreNode);
+        QCOMPARE(office.problem(u"data.newerWrites:101"_s).remedy, VerbKind::RestoreNode);
         QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
         QCOMPARE(office.erasedVolumes(), QStringList());
         QCOMPARE(office.cluster.troubles(), QStringList());
@@ -324,7 +324,7 @@ private slots:
     void theBannerMentionsTheWrites()
     {
         const Problem banner = urgentProblem(FailedOffice().problems()).value();
-        QCOMPARE(banner.remedy, Remedy::RestoreNode);
+        QCOMPARE(banner.remedy, VerbKind::RestoreNode);
         QVERIFY(logText(banner.summary).contains(u"newer writes"));
         QVERIFY(!logText(banner.nextStep).contains(u"then power it on"));
     }

@@ -39,7 +39,7 @@ struct EagerOffice : FailedOffice {
     {
         return std::ranges::any_of(problems(), [](const Problem &problem) {
             return !problem.isAdvice()
-                && (problem.remedy == Remedy::RestoreNode || problem.remedy == Remedy::ResumeJob);
+                && (problem.remedy == VerbKind::RestoreNode || problem.remedy == Remedy::ResumeJob);
         });
     }
 };
@@ -159,7 +159,7 @@ private slots:
         const Problems problems = office.problems();
         const Problem *paused = firstWith(problems, &Problem::code, pausedProblem);
         QVERIFY(paused && !paused->isAdvice());
-        QCOMPARE(paused->remedy, Remedy::RestoreNode);
+        QCOMPARE(paused->remedy, VerbKind::RestoreNode);
         const ActionPlan plan = office.cluster.plan({VerbKind::RestoreNode, paused->node});
         QCOMPARE(plan.steps.size(), 1U);
         QCOMPARE(office.run(plan), QString());

@@ -60,7 +60,7 @@ private slots:
     {
         FailedOffice office;
         const std::map<int, int> starts = office.cluster.state().starts;
-        QCOMPARE(office.problem(u"node.lost:node1"_s).remedy, Remedy::RestoreNode);
+        QCOMPARE(office.problem(u"node.lost:node1"_s).remedy, VerbKind::RestoreNode);
         const ActionPlan plan = office.cluster.plan(restoreNode1);
         QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
         const ActionResult result = FaultyConsole(office.cluster).runPlan(plan);
@@ -91,12 +91,12 @@ private slots:
     void aPauseKeepsTheWritesOfANodeThatReturnsByItself()
     {
         FailedOffice office;
-        QCOMPARE(office.problem(u"data.newerWrites:101"_s).remedy, Remedy::PauseReplication);
+        QCOMPARE(office.problem(u"data.newerWrites:101"_s).remedy, VerbKind::PauseReplication);
         QCOMPARE(office.run(office.plan(VerbKind::PauseReplication)), QString());
         office.cluster.play(u"power-on node1; wait 1200"_s);
         QCOMPARE(office.erasedVolumes(), QStringList());
         const Problem paused = office.problem(u"data.newerWrites:101"_s);
-        QCOMPARE(paused.remedy, Remedy::RestoreNode);
+        QCOMPARE(paused.remedy, VerbKind::RestoreNode);
         QVERIFY(!paused.isAdvice());
         QCOMPARE(office.run(office.cluster.plan(restoreNode1)), QString());
         QCOMPARE(office.erasedVolumes(), QStringList());

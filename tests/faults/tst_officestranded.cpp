@@ -58,7 +58,8 @@ private slots:
         QFETCH(const QString, loss);
         QFETCH(const int, guest);
         FailedOffice office(Watched::No, u"wait 100; %1; wait 200"_s.arg(loss));
-        QCOMPARE(office.problem(u"replica.only-copy:%1"_s.arg(guest)).remedy, Remedy::TakeOver);
+        QCOMPARE(office.problem(u"replica.only-copy:%1"_s.arg(guest)).remedy,
+                 VerbKind::TakeOverGuest);
         const ActionPlan plan
             = office.cluster.plan({.kind = VerbKind::TakeOverGuest, .vmid = guest});
         QCOMPARE(plan.confirmation.expected, u"lose writes of %1 on node1"_s.arg(guest));
@@ -116,7 +117,7 @@ private slots:
         FailedOffice office = failedAfter(obstacle);
         QCOMPARE(office.run(office.plan(VerbKind::PowerOn)), QString());
         office.cluster.pass(20min);
-        QCOMPARE(office.problem(u"guest.failed:101"_s).remedy, Remedy::TakeOver);
+        QCOMPARE(office.problem(u"guest.failed:101"_s).remedy, VerbKind::TakeOverGuest);
         const ActionPlan reset
             = office.cluster.plan({.kind = VerbKind::RecoverService, .vmid = files});
         QVERIFY(reset.blocked() || losesWrites(reset));

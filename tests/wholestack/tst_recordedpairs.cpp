@@ -186,16 +186,14 @@ struct Judge {
         };
         if (std::ranges::any_of(jobsOf(snapshot), isItsStatus)) // the way out is being taken
             return {};
-        if (down->remedy == Remedy::RestoreNode && down->node != ahead)
+        if (down->remedy == VerbKind::RestoreNode && down->node != ahead)
             return u"the wrong node is to be restored"_s;
-        const QMap<Remedy, Verb> verbs{
-            {Remedy::RestoreNode, {.kind = VerbKind::RestoreNode, .node = down->node}},
-            {Remedy::PowerOn, {.kind = VerbKind::PowerOn, .node = down->node}},
-            {Remedy::DisableGuest, {.kind = VerbKind::DisableService, .vmid = down->guest}},
-            {Remedy::StartOlderCopy, {.kind = VerbKind::EnableService, .vmid = down->guest}}};
-        if (!verbs.contains(down->remedy))
+        const std::optional<Verb> fix = fixOf(*down, snapshot);
+        constexpr std::array bringBackOrDecide{VerbKind::RestoreNode, VerbKind::PowerOn,
+                                               VerbKind::DisableService, VerbKind::EnableService};
+        if (!fix || std::ranges::count(bringBackOrDecide, fix->kind) == 0)
             return u"it offers no way out"_s;
-        waysOut += planVerb(verbs[down->remedy], snapshot).blocked() ? 0 : 1;
+        waysOut += planVerb(*fix, snapshot).blocked() ? 0 : 1;
         return {};
     }
 
@@ -305,4 +303,5 @@ private slots:
 };
 
 BINOME_TEST(TstRecordedPairs)
+#include "core/plan/problemfix.h"
 #include "tst_recordedpairs.moc"

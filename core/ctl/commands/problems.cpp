@@ -22,6 +22,7 @@
 #include "core/plan/problemfix.h"
 #include "core/session/session.h"
 
+#include "core/ctl/output/remedyword.h"
 #include <QEventLoop>
 #include <QRegularExpression>
 
@@ -142,7 +143,7 @@ void writeProblem(JsonWriter &json, const Problem &problem, const ClusterSnapsho
                  {"cause", orNull(rendered(problem.cause))},
                  {"consequence", orNull(rendered(problem.consequence))},
                  {"nextStep", orNull(rendered(problem.nextStep))},
-                 {"remedy", orNull(stateKeyword(enumWords<Remedy>, problem.remedy))},
+                 {"remedy", orNull(remedyWord(problem.remedy))},
                  {"fix", orNull(fixCommandOf(problem, snapshot))},
                  {"node", orNull(problem.node)},
                  {"vmid", problem.guest > 0 ? std::optional(problem.guest) : std::nullopt},

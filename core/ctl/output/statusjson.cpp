@@ -5,6 +5,7 @@
 #include "core/ctl/commands/guestlist.h"
 #include "core/ctl/commands/jobs.h"
 #include "core/ctl/commands/problems.h"
+#include "core/ctl/output/remedyword.h"
 #include "core/ctl/output/statusfacts.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/jobs.h"
@@ -230,7 +231,7 @@ void writeUrgentProblem(JsonWriter &json, const Problem &problem)
     json.object({{"verdict", stateKeyword(verdictWords, problem.state)},
                  {"what", rendered(problem.summary)},
                  {"next", orNull(rendered(problem.nextStep))},
-                 {"remedy", orNull(stateKeyword(enumWords<Remedy>, problem.remedy))},
+                 {"remedy", orNull(remedyWord(problem.remedy))},
                  {"node", orNull(problem.node)},
                  {"resource", orNull(problem.resource)},
                  {"vmid", problem.guest > 0 ? std::optional(problem.guest) : std::nullopt}});

@@ -55,7 +55,7 @@ void describeWaitForAll(Problem &problem, const Machine &peer)
         return;
     problem.nextStep = Message::tr(
         "Bring %2 back. If you cannot, make sure that it is off, then force quorum on %1", names);
-    problem.remedy = Remedy::LowerVotes;
+    problem.remedy = VerbKind::LowerVotes;
 }
 
 Problem lostQuorumProblem(const NodeFact<QuorumState> &node, const ClusterSnapshot &snapshot,
@@ -80,7 +80,7 @@ Problem lostQuorumProblem(const NodeFact<QuorumState> &node, const ClusterSnapsh
                         ? Message::tr("%1 is powered off. Power it on, or force quorum on %2",
                                       {peer.text(), name.text()})
                         : lostQuorumNextStep(snapshot, now, name),
-                    .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
+                    .remedy = peerOff ? VerbKind::LowerVotes : Remedy(),
                     .node = name};
     const CorosyncQuorum *corosync = freshFact(node.machine, node.machine.corosync);
     if (corosync && corosync->votes && corosync->votes->flags.contains(u"WaitForAll")
@@ -129,7 +129,7 @@ Problem poweredOffClusterProblem(const ClusterSnapshot &snapshot)
             .consequence = Message::tr("their BMCs report power off, so all services are down"),
             .nextStep = Message::tr(
                 "Run “Start the whole cluster”, beginning with the node that stopped last"),
-            .remedy = hasSeenBoth ? Remedy::StartCluster : Remedy::None};
+            .remedy = hasSeenBoth ? VerbKind::ColdStart : Remedy()};
 }
 
 Problem lostQuorumServerProblem(const ClusterSnapshot &snapshot)
@@ -172,7 +172,7 @@ Problem maintenanceProblem(const NodeName &node, const ClusterSnapshot &snapshot
     Problem problem{.kind
                     = isCluster ? ProblemKind::ClusterMaintenance : ProblemKind::NodeMaintenance,
                     .subject = node.text(),
-                    .remedy = isCluster ? Remedy::ArmHa : Remedy::EndMaintenance,
+                    .remedy = isCluster ? VerbKind::ArmHa : VerbKind::EndMaintenance,
                     .node = node};
     kindOf(snapshot).describeMaintenance(problem, snapshot);
     return problem;

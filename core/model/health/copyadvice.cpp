@@ -52,7 +52,7 @@ void offerOlderCopy(Problem &problem, const GuestView &guest, const AwaitedCopy 
              awaited.older().node.text()});
         return;
     }
-    problem.remedy = Remedy::StartOlderCopy;
+    problem.remedy = VerbKind::EnableService;
     problem.nextStep = Message::tr(
         "If the disk of %1 can be recovered, put it back and attach it first. Otherwise start %2 "
         "from the older copy on %3, which loses %4",
@@ -64,11 +64,12 @@ void offerOlderCopy(Problem &problem, const GuestView &guest, const AwaitedCopy 
 Remedy remedyOfNode(const NodeName &node, const Problems &problems)
 {
     const Problem *ofNode = firstOf(problems, [&node](const Problem &problem) {
-        const bool bringsBack = problem.remedy == Remedy::PowerOn
-            || problem.remedy == Remedy::EndMaintenance || problem.remedy == Remedy::JoinCluster;
+        const bool bringsBack = problem.remedy == VerbKind::PowerOn
+            || problem.remedy == VerbKind::EndMaintenance
+            || problem.remedy == VerbKind::JoinCluster;
         return problem.node == node && bringsBack;
     });
-    return ofNode ? ofNode->remedy : Remedy::RestoreNode;
+    return ofNode ? ofNode->remedy : VerbKind::RestoreNode;
 }
 
 void offerReturn(Problem &problem, const GuestView &guest, const AwaitedCopy &awaited,
@@ -129,13 +130,13 @@ void offerProtection(Problem &problem, const WriteLoss &loss, const QList<Volume
     problem.resource = resourceOf(loss.volume);
     const NodeCopy &lost = volume.on(loss.node);
     if (lost.isMissing && lost.reconnection != Reconnection::HidesLoss) {
-        problem.remedy = guest ? Remedy::DisableGuest : Remedy::None;
+        problem.remedy = guest ? VerbKind::DisableService : Remedy();
         problem.guest = guest ? guest->id : problem.guest;
         problem.nextStep = Message::tr("%1. %2. First keep %3 stopped",
                                        args + QList<Argument>{shortList(loss.owners)});
         return;
     }
-    problem.remedy = Remedy::Disconnect;
+    problem.remedy = VerbKind::Disconnect;
     problem.node = volume.otherThan(loss.node).node;
     problem.nextStep
         = Message::tr("%1. %2. First disconnect %3 on %4, so that you can choose the copy to keep",
@@ -147,17 +148,17 @@ bool advisesLinkRepair(const Problem &problem)
     using enum ProblemKind;
     return problem.kind == ReplicationInterrupted || problem.kind == DiskLost
         || problem.kind == SplitBrain || problem.kind == Diverging
-        || problem.remedy == Remedy::StartOlderCopy || problem.kind == ProblemKind::LinkDown;
+        || problem.remedy == VerbKind::EnableService || problem.kind == ProblemKind::LinkDown;
 }
 
 CopyEffects effectsOfRemedy(const Problem &problem)
 {
-    if (problem.remedy == Remedy::RestoreNode || problem.remedy == Remedy::PowerOn)
+    if (problem.remedy == VerbKind::RestoreNode || problem.remedy == VerbKind::PowerOn)
         return CopyEffects::returns(problem.node);
-    if (problem.remedy == Remedy::AckFence)
+    if (problem.remedy == VerbKind::AckFence)
         return CopyEffects::failsOver(problem.node);
-    return problem.remedy == Remedy::LowerVotes ? CopyEffects::startsWaiting(problem.node)
-                                                : CopyEffects::none();
+    return problem.remedy == VerbKind::LowerVotes ? CopyEffects::startsWaiting(problem.node)
+                                                  : CopyEffects::none();
 }
 
 void guardProblem(Problem &problem, const QList<WriteLoss> &ofLinkRepair,

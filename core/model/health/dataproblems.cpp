@@ -177,7 +177,7 @@ void offerAttach(Problem &problem, const ReplicationView &view)
     for (const auto &[node, side] : view.sides.asKeyValueRange()) {
         if (side.disk == DiskState::Diskless) {
             problem.node = node;
-            problem.remedy = Remedy::AttachDisk;
+            problem.remedy = VerbKind::Attach;
         }
     }
 }

@@ -102,7 +102,7 @@ Problems poolProblems(QList<PoolStatus> pools)
             problem.nextStep = nextStepForPool(fault.state, {status.pool.name, status.node.text()});
             if (fault.state == PoolState::Degraded && status.report
                 && needsDiskReplacement(*status.report)) {
-                problem.remedy = Remedy::ReplaceDisk;
+                problem.remedy = VerbKind::ReplaceDisk;
                 problem.nextStep = Message::tr(
                     "Install a blank disk, then run “binomectl node CLUSTER replace-disk %1”",
                     {status.node.text()});

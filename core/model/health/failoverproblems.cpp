@@ -105,7 +105,7 @@ void offerMigration(Problem &problem, const QList<int> &toMove, const QList<Gues
     }
     if (names.isEmpty())
         return;
-    problem.remedy = Remedy::Migrate;
+    problem.remedy = VerbKind::Migrate;
     problem.guest = toMove.first();
     problem.nextStep
         = Message::tr("Migrate %1 to the other node, so that only one node writes to this resource",

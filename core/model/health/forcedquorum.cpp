@@ -53,7 +53,7 @@ void offerVotesAfterForcedQuorum(Problems &problems, const ClusterSnapshot &snap
     for (Problem &problem : problems) {
         if (!node || problem.kind != ProblemKind::NoThirdVote)
             continue;
-        problem.remedy = Remedy::RestoreVotes;
+        problem.remedy = VerbKind::RestoreVotes;
         problem.node = node->name;
         problem.nextStep = Message::tr("Restore the votes on %1", {node->name.text()});
     }
@@ -79,7 +79,7 @@ std::optional<Problem> forcedQuorumProblem(const ClusterSnapshot &snapshot)
             : Message::tr("Power on %2 only when it can reach %1", names),
         // Alone and without the quorum server's vote, the node would lose its quorum again.
         .remedy
-        = firstOf(snapshot.machines, isAnsweringQuorumServer) ? Remedy::RestoreVotes : Remedy::None,
+        = firstOf(snapshot.machines, isAnsweringQuorumServer) ? VerbKind::RestoreVotes : Remedy(),
         .node = node->name};
 }
 } // namespace Core

@@ -115,9 +115,9 @@ Problem stoppedGuestProblem(const GuestView &guest, const ClusterSnapshot &snaps
         problem.cause = Message::tr("it stays stopped until its saved copy is restored or dropped");
         problem.nextStep = Message::tr("Decide on its saved copy, on the Replication page");
     } else if (failed) {
-        problem.remedy = Remedy::ResetService;
+        problem.remedy = VerbKind::RecoverService;
     } else if (!guest.highlyAvailable) {
-        problem.remedy = Remedy::StartGuest;
+        problem.remedy = VerbKind::StartGuest;
     }
     return problem;
 }
@@ -181,7 +181,7 @@ Problem frozenGuestProblem(const GuestView &guest)
 {
     Problem problem = makeGuestProblem(ProblemKind::GuestFrozen, guest,
                                        Message::tr("it will not be recovered if its node fails"));
-    problem.remedy = Remedy::Unfreeze;
+    problem.remedy = VerbKind::ThawService;
     return problem;
 }
 

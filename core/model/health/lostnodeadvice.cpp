@@ -50,10 +50,11 @@ Remedy remedyForLostNode(const Machine &node, const Machine &peer, const Cluster
     // No restoration of this node can end with two copies, so it only has to come back.
     if (canRestore && hasLostDisk(peer) && !hasNewSystem(node, snapshot)) {
         if (isMachineReachable(node))
-            return kindOf(snapshot).hasFenceDomain() ? Remedy::EndMaintenance : Remedy::JoinCluster;
+            return kindOf(snapshot).hasFenceDomain() ? VerbKind::EndMaintenance
+                                                     : VerbKind::JoinCluster;
     } else if (canRestore) {
-        return Remedy::RestoreNode;
+        return VerbKind::RestoreNode;
     }
-    return isConfirmedOff(node, snapshot) ? Remedy::PowerOn : Remedy::None;
+    return isConfirmedOff(node, snapshot) ? VerbKind::PowerOn : Remedy();
 }
 } // namespace Core

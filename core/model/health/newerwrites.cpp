@@ -174,7 +174,7 @@ void addNewerWritesProblems(Problems &problems, const ClusterSnapshot &snapshot)
         const bool isBack = isMachineReachable(machineOf(snapshot, writes.oldNode))
             && !isCutOff(writes.oldNode, snapshot);
         atRisk.remedy
-            = isBack || areAllPaused(ofNode) ? Remedy::RestoreNode : Remedy::PauseReplication;
+            = isBack || areAllPaused(ofNode) ? VerbKind::RestoreNode : VerbKind::PauseReplication;
         // The verdict shows the first of its worst problems.
         problems.insert(
             std::ranges::find_if(std::as_const(problems), isReplicaProblem, &Problem::kind),

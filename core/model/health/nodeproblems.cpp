@@ -198,7 +198,7 @@ Problem NodeAssessment::fencingFailedProblem() const
     problem.nextStep = isConfirmedOff(m_node, m_snapshot)
         ? Message::tr("The BMC reports that %2 is powered off. Confirm that it is off", arguments)
         : Message::tr("Make sure that %2 is powered off, then confirm that it is off", arguments);
-    problem.remedy = Remedy::AckFence;
+    problem.remedy = VerbKind::AckFence;
     return withOutage(problem, down);
 }
 
@@ -287,7 +287,7 @@ Problem NodeAssessment::poweredOffProblem() const
         {m_node.name.text(), m_node.order.value_or(PowerRequest()).at, m_peer.name.text()});
     problem.nextStep = {};
     if (!m_node.bmc.isEmpty())
-        problem.remedy = Remedy::PowerOn;
+        problem.remedy = VerbKind::PowerOn;
     else if (m_node.bmcEndpoint.host.isEmpty())
         problem.nextStep = Message::tr("The node has no BMC. Power it on by hand");
     else

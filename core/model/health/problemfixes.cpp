@@ -199,7 +199,7 @@ constexpr std::array manualFixes{
 
 bool needsGuest(Remedy remedy)
 {
-    return remedy == Remedy::ResetService || remedy == Remedy::ClearConstraints;
+    return remedy == VerbKind::RecoverService || remedy == VerbKind::ClearBans;
 }
 } // namespace
 

@@ -6,6 +6,7 @@
 #include "core/model/health/problemkind.h"
 #include "core/model/health/verdict.h"
 
+#include "core/model/health/remedy.h"
 #include <chrono>
 #include <optional>
 #include <span>
@@ -17,76 +18,6 @@ enum class VerdictKind : quint8 { None, Service, Data, Failover };
 // The values used in JSON output and metrics.
 template <>
 inline constexpr auto enumWords<VerdictKind> = std::array{"", "service", "data", "failover"};
-
-// The suggested action. Its node, guest or resource is in the Problem.
-enum class Remedy : quint8 {
-    None,
-    AckFence,
-    LowerVotes,
-    PowerOn,
-    RepairSplitBrain,
-    ResetService,
-    PowerOff,
-    RestartDaemons,
-    RunDrill,
-    EndMaintenance, // ends the maintenance of a node
-    ArmHa, // applies to the whole cluster
-    ResumeJob, // the subject is the job's id; it can also be abandoned
-    AbandonJob,
-    StartGuest,
-    Unfreeze,
-    ClearConstraints,
-    Replicate,
-    AttachDisk,
-    RestoreVotes,
-    JoinCluster,
-    StartCluster,
-    RestoreNode,
-    PauseReplication,
-    DiscardWrites,
-    ReplaceDisk,
-    StartOlderCopy,
-    DisableGuest,
-    Disconnect, // the resource, on the node; so do the next two
-    Demote,
-    Promote,
-    TakeOver,
-    Migrate // to the other node
-};
-
-template <>
-inline constexpr auto enumWords<Remedy> = std::array{"",
-                                                     "ack-fence",
-                                                     "lower-votes",
-                                                     "power-on",
-                                                     "repair-split-brain",
-                                                     "reset-service",
-                                                     "power-off",
-                                                     "restart-services",
-                                                     "test-power-loss",
-                                                     "end-maintenance",
-                                                     "arm-ha",
-                                                     "resume-job",
-                                                     "abandon-job",
-                                                     "start-guest",
-                                                     "unfreeze",
-                                                     "clear-constraints",
-                                                     "replicate",
-                                                     "attach-disk",
-                                                     "restore-votes",
-                                                     "join-cluster",
-                                                     "start-cluster",
-                                                     "restore-node",
-                                                     "pause-replication",
-                                                     "discard-writes",
-                                                     "replace-disk",
-                                                     "start-older-copy",
-                                                     "disable-guest",
-                                                     "disconnect",
-                                                     "demote",
-                                                     "promote",
-                                                     "take-over",
-                                                     "migrate"};
 
 // The properties that most types lack.
 struct ProblemTraits {

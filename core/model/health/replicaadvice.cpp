@@ -14,7 +14,7 @@ namespace
 bool startsGuest(const Problem &problem)
 {
     return problem.kind == ProblemKind::GuestDown || problem.kind == ProblemKind::GuestFailed
-        || problem.remedy == Remedy::StartGuest || problem.remedy == Remedy::ResetService;
+        || problem.remedy == VerbKind::StartGuest || problem.remedy == VerbKind::RecoverService;
 }
 
 void deferTo(const Problem &cause, Problem &problem)
@@ -35,7 +35,7 @@ void mentionNewerWrites(Problem &lost, const Problems &problems, const ClusterSn
         lost.summary = Message::tr("%1. %2 may hold newer writes",
                                    {MessageList{lost.summary}, lost.node.text()});
     if (isCutOff(lost.node, snapshot)) {
-        const bool isPaused = writes->remedy != Remedy::PauseReplication;
+        const bool isPaused = writes->remedy != VerbKind::PauseReplication;
         lost.remedy = writes->remedy;
         lost.nextStep = isPaused
             ? Message::tr("Replication is paused. Repair the cluster links of %1, then Restore "
@@ -44,12 +44,12 @@ void mentionNewerWrites(Problem &lost, const Problems &problems, const ClusterSn
             : Message::tr("Pause replication before you reconnect %1", {lost.node.text()});
         return;
     }
-    if (lost.remedy == Remedy::PowerOn)
-        lost.remedy = Remedy::RestoreNode;
+    if (lost.remedy == VerbKind::PowerOn)
+        lost.remedy = VerbKind::RestoreNode;
     // A node that was just told to start has its own advice.
     if (lost.kind == ProblemKind::NodeLost && machineOf(snapshot, lost.node).order)
         return;
-    lost.nextStep = writes->remedy == Remedy::PauseReplication
+    lost.nextStep = writes->remedy == VerbKind::PauseReplication
         ? Message::tr("Restore redundancy saves its newer writes. Pause replication before you "
                       "start or reconnect %1 by hand",
                       {lost.node.text()})
@@ -73,7 +73,7 @@ void offerMoveToDisks(Problems &problems, const GuestView &guest, const Stranded
                 {longGuestName(guest.id, guest.name), MessageList{problem.consequence}});
         }
         if (stranded.isHolderRead) {
-            problem.remedy = Remedy::TakeOver;
+            problem.remedy = VerbKind::TakeOverGuest;
             problem.nextStep = Message::tr(
                 "%1. Keep its replication job, and start it there with “binomectl guest CLUSTER "
                 "take-over %2”",
@@ -82,7 +82,7 @@ void offerMoveToDisks(Problems &problems, const GuestView &guest, const Stranded
                                  : Message::tr("Only %1 has all the disks of %2", args.first(2))},
                  args.at(1)});
         } else if (!isAboutWrites && !stranded.missing.isEmpty()) {
-            problem.remedy = Remedy::RestoreNode;
+            problem.remedy = VerbKind::RestoreNode;
             problem.node = stranded.holder;
             problem.nextStep = Message::tr("%3 lacks a disk of %2. Bring %1 back with Restore "
                                            "redundancy, and keep its disks",

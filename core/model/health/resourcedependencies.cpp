@@ -25,7 +25,7 @@ Problem disabledResourceProblem(const GuestView &disabled, const QStringList &de
             = Message::tr("these resources cannot run without it: %1", {shortList(dependents, 30)}),
             .evidence = disabled.evidence,
             .nextStep = Message::tr("Start it, or disable the resources that need it"),
-            .remedy = Remedy::StartGuest,
+            .remedy = VerbKind::StartGuest,
             .guest = disabled.id};
 }
 } // namespace

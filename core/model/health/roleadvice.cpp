@@ -26,7 +26,7 @@ const DrbdResource *sideInRole(Role role, const QString &volume, const NodeName 
     });
 }
 
-void offerRole(Problem &problem, Remedy remedy, const DrbdResource &side, const NodeName &node)
+void offerRole(Problem &problem, VerbKind remedy, const DrbdResource &side, const NodeName &node)
 {
     problem.remedy = remedy;
     problem.node = node;
@@ -48,7 +48,7 @@ void offerPromotion(Problems &problems, const DrbdResource &side, const NodeName
     for (Problem &problem : problems) {
         if (problem.kind != ProblemKind::GuestCannotFailOver || !guests.contains(problem.guest))
             continue;
-        offerRole(problem, Remedy::Promote, side, node);
+        offerRole(problem, VerbKind::Primary, side, node);
         problem.nextStep = Message::tr("Make %1 Primary on %2", {side.name.text(), node.text()});
     }
 }
@@ -73,7 +73,7 @@ bool offerDemotion(Problem &problem, const WriteLoss &loss, const ClusterSnapsho
         machineOf(snapshot, loss.startsOn), resourceUseOf(snapshot, side->name, side->minor));
     if (!running || !running->isEmpty())
         return false;
-    offerRole(problem, Remedy::Demote, *side, loss.startsOn);
+    offerRole(problem, VerbKind::Secondary, *side, loss.startsOn);
     problem.nextStep = Message::tr(
         "%1. First make %2 Secondary on %3, so that they wait for %4",
         {MessageList{lossText(loss)}, side->name.text(), loss.startsOn.text(), loss.node.text()});
@@ -99,7 +99,7 @@ void adviseOnReinstalledNode(Problems &problems, const QList<VolumeCopies> &copi
             const OwnWrites lost = volume.on(node).ownWrites;
             if (!side || lost == OwnWrites::None)
                 continue;
-            offerRole(problem, Remedy::Promote, *side, peer);
+            offerRole(problem, VerbKind::Primary, *side, peer);
             const Message writes = lostWritesText(
                 {.node = node, .since = volume.since, .isCertain = lost == OwnWrites::Certain});
             problem.nextStep

@@ -63,7 +63,7 @@ std::optional<Problem> barredResourceProblem(const QString &name, const Problems
                    .consequence = count->consequence,
                    .evidence = count->evidence,
                    .nextStep = Message::tr("Find the cause in its log, then clean up its failures"),
-                   .remedy = Remedy::ResetService,
+                   .remedy = VerbKind::RecoverService,
                    .guest = idFromGuestName(name),
                    .unmet = {RequirementKind::Placement}};
 }

@@ -53,7 +53,7 @@ Problem pendingRestartProblem(const NodeName &node, const QList<StartupSettings>
         problem.nextStep = Message::tr("Stop the whole cluster, then start it again");
     } else {
         problem.nextStep = Message::tr("Restart the cluster services, one node at a time");
-        problem.remedy = Remedy::RestartDaemons;
+        problem.remedy = VerbKind::RestartDaemons;
     }
     return problem;
 }

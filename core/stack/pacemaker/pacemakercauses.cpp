@@ -86,7 +86,7 @@ void blameBans(Problem &stopped, const QList<PacemakerBan> &bans, Problems &prob
                                 {bans.first().resource, shortList(nodes)});
     stopped.nextStep = Message::tr("Clear the constraints. Pacemaker then starts it");
     if (stopped.guest > 0)
-        stopped.remedy = Remedy::ClearConstraints;
+        stopped.remedy = VerbKind::ClearBans;
     for (Problem &advice : problems) {
         if (advice.kind == ProblemKind::BanLeft
             && firstWith(bans, &PacemakerBan::resource, advice.subject.section(u'/', 0, 0)))
@@ -108,7 +108,7 @@ void addPacemakerCauses(Problems &problems, const PacemakerStatus &status)
         if (!problem.cause.isEmpty()) {
             problem.nextStep = Message::tr("Fix the cause, then clean up the failures");
             if (problem.guest > 0)
-                problem.remedy = Remedy::ResetService;
+                problem.remedy = VerbKind::RecoverService;
         } else if (!bans.isEmpty() && !blamedBans.contains(bans.first().id)) {
             blamedBans << bans.first().id;
             blameBans(problem, bans, problems);
@@ -116,7 +116,7 @@ void addPacemakerCauses(Problems &problems, const PacemakerStatus &status)
             problem.cause = Message::tr("Pacemaker does not manage it, and so does not start it");
             problem.nextStep = Message::tr("Unfreeze it, or end the maintenance");
             if (status.options.maintenance != true)
-                problem.remedy = Remedy::Unfreeze;
+                problem.remedy = VerbKind::ThawService;
         }
         if (!problem.cause.isEmpty() && problem.kind == ProblemKind::GuestDown)
             problem.consequence = Message::tr("it stays down until this is fixed");

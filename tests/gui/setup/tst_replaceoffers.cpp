@@ -149,7 +149,7 @@ private slots:
                     = {Core::ContactState::Lost,
                        QDateTime::fromSecsSinceEpoch(id == last ? 1060 : 1000),
                        {}};
-            const auto fix = Core::fixOf({.remedy = Core::Remedy::StartCluster}, snapshot);
+            const auto fix = Core::fixOf({.remedy = Core::VerbKind::ColdStart}, snapshot);
             QCOMPARE(fix.value_or(Core::Verb()).node, SampleCluster::node(last));
         }
     }

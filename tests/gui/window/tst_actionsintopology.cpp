@@ -45,7 +45,7 @@ Core::Problem fencingFails()
     incident.kind = Core::ProblemKind::FencingFails;
     incident.state = Core::VerdictState::Bad;
     incident.summary = Core::message("node2 cannot fence node1");
-    incident.remedy = Core::Remedy::AckFence;
+    incident.remedy = Core::VerbKind::AckFence;
     incident.node = SampleCluster::node(1);
     return incident;
 }

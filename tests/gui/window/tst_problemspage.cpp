@@ -192,7 +192,8 @@ private slots:
         QVERIFY(desk.details(u"problemFix"_s).contains(u"binomectl jobs pve-ha resume drill"));
         desk.button(u"fixProblem"_s).click();
         desk.button(u"abandonJob"_s).click();
-        QCOMPARE(requested, (QList{Core::Remedy::ResumeJob, Core::Remedy::AbandonJob}));
+        QCOMPARE(requested,
+                 (QList<Core::Remedy>{Core::Remedy::ResumeJob, Core::Remedy::AbandonJob}));
         QVERIFY(desk.selectProblem(splitBrainId));
         QVERIFY(desk.button(u"abandonJob"_s).isHidden());
     }

@@ -155,7 +155,7 @@ private slots:
         const Problem waiting = problemWithId(u"guest.down:vm2"_s, afterPowerLoss());
         QCOMPARE(logText(waiting.summary),
                  u"vm2 is stopped: it waits for n1, which has its only current copy"_s);
-        QCOMPARE(waiting.remedy, Remedy::RestoreNode);
+        QCOMPARE(waiting.remedy, VerbKind::RestoreNode);
         QCOMPARE(waiting.node, n1);
         QCOMPARE(logText(problemWithId(u"replication.interrupted:vm2"_s, afterPowerLoss()).title),
                  u"vm2: n1 is unreachable and has the only current copy"_s);
@@ -190,7 +190,7 @@ private slots:
         int guarded = 0;
         for (const Problem &problem : freshHealth(afterDiskFailure()).problems) {
             QVERIFY(!logText(problem.nextStep).startsWith(u"Repair the replication link"));
-            if (problem.remedy != Remedy::DisableGuest)
+            if (problem.remedy != VerbKind::DisableService)
                 continue;
             ++guarded;
             QCOMPARE(problem.guest, vm2);
@@ -207,7 +207,7 @@ private slots:
         for (const Cable cable : {Cable::Pulled, Cable::Connected}) {
             const ClusterSnapshot snapshot = afterDiskFailure("Stopped", cable);
             const Problem lost = problemWithId(u"replication.diskLost:vm2"_s, snapshot);
-            QCOMPARE(lost.remedy, Remedy::StartOlderCopy);
+            QCOMPARE(lost.remedy, VerbKind::EnableService);
             const ActionPlan plan
                 = planVerb({.kind = VerbKind::EnableService, .vmid = lost.guest}, snapshot);
             QCOMPARE(logText(plan.title), u"Start vm2 from the older copy on n2"_s);

@@ -107,7 +107,7 @@ private slots:
         QCOMPARE(untestedFailoverProblems(incidents, provenView(), drillTime.addDays(367))
                      .value(0)
                      .remedy,
-                 Remedy::RunDrill);
+                 VerbKind::DrillPowerLoss);
     }
 
     void aFailedFailoverIsNotShownAsAProof()

@@ -35,7 +35,7 @@ struct FenceLoopFixture {
         return urgentProblem(
             healthWithContext({.now = now, .remembered = loop.problems(now)}, snapshot).problems);
     }
-    bool showsLoop() const { return incident() && incident()->remedy == Remedy::PowerOff; }
+    bool showsLoop() const { return incident() && incident()->remedy == VerbKind::PowerOff; }
 
     FenceLoop loop;
     ClusterSnapshot snapshot;

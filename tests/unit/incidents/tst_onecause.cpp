@@ -216,7 +216,7 @@ private slots:
         const Health health = healthOf(snapshot);
         QCOMPARE(health.service.state, VerdictState::Bad);
         QCOMPARE(logText(health.service.headline), u"Both nodes are powered off"_s);
-        QCOMPARE(health.problems.first().remedy, Remedy::StartCluster);
+        QCOMPARE(health.problems.first().remedy, VerbKind::ColdStart);
         for (const Problem &problem : health.problems.sliced(1))
             QVERIFY2(problem.isAdvice() || !problem.explainedBy.isEmpty(),
                      qPrintable(problem.id()));

@@ -84,7 +84,7 @@ private slots:
     {
         const ClusterSnapshot edited = withQuorumDisk({.votes = 1, .masterWins = true});
         QVERIFY(riskIds(edited).contains(u"cluster-link"));
-        QCOMPARE(std::ranges::count(freshHealthOf(edited).problems, Remedy::RestartDaemons,
+        QCOMPARE(std::ranges::count(freshHealthOf(edited).problems, VerbKind::RestartDaemons,
                                     &Problem::remedy),
                  2);
     }

@@ -84,7 +84,7 @@ private slots:
         QCOMPARE(
             inEnglish(one->nextStep),
             QStringLiteral("Make sure that node1 is powered off, then confirm that it is off"));
-        QCOMPARE(one->remedy, Remedy::AckFence);
+        QCOMPARE(one->remedy, VerbKind::AckFence);
         QCOMPARE(one->node, node(1));
     }
 
@@ -146,7 +146,7 @@ private slots:
         QCOMPARE(one->kind, ProblemKind::QuorumLost);
         QVERIFY(inEnglish(one->summary)
                     .startsWith(QStringLiteral("node2 has no quorum (1 of 2 votes)")));
-        QCOMPARE(one->remedy, Remedy::LowerVotes);
+        QCOMPARE(one->remedy, VerbKind::LowerVotes);
         QCOMPARE(one->node, node(2));
     }
 
@@ -199,7 +199,7 @@ private slots:
         QVERIFY(one);
         QCOMPARE(one->kind, ProblemKind::SwitchedOff);
         QCOMPARE(one->state, VerdictState::Warning);
-        QCOMPARE(one->remedy, Remedy::PowerOn);
+        QCOMPARE(one->remedy, VerbKind::PowerOn);
         s.machines[node(1)].order = PowerRequest{false, cutAt, false}; // powered on again
         s.machines[node(1)].bmc[Observer(Workstation())].value = BmcState{PowerState::On};
         QVERIFY(!urgentProblem(s, cutAt.addSecs(60)));
@@ -229,7 +229,7 @@ private slots:
         for (const int id : {1, 2})
             s.machines[node(id)].ha.value->services[1].state = ServiceState::Failed;
         const auto one = urgentProblem(s, cutAt);
-        QCOMPARE(one->remedy, Remedy::ResetService);
+        QCOMPARE(one->remedy, VerbKind::RecoverService);
         QCOMPARE(one->guest, 101);
     }
 };

@@ -95,7 +95,7 @@ private slots:
         const Problem down = listedProblem(u"guest.down:vm2"_s, snapshot);
         QCOMPARE(logText(down.cause).contains(u"no such image"), isCause);
         QCOMPARE(logText(healthOf(snapshot).service.reason).contains(u"no such image"), isCause);
-        QCOMPARE(down.remedy == Remedy::ResetService, isCause);
+        QCOMPARE(down.remedy == VerbKind::RecoverService, isCause);
     }
 
     void bansOnEveryNodeAreTheCause_data()
@@ -142,7 +142,7 @@ private slots:
         QCOMPARE(listedProblem(u"node.fencing:n1"_s, snapshot).subject, QString());
         const Problem waiting = listedProblem(u"quorum.lost:n2"_s, snapshot);
         QVERIFY(logText(waiting.cause).contains(u"wait_for_all"));
-        QCOMPARE(waiting.remedy, Remedy::LowerVotes);
+        QCOMPARE(waiting.remedy, VerbKind::LowerVotes);
     }
 
     void aRestartIsPromisedOnlyWithAUsableCopy_data()

@@ -263,7 +263,7 @@ void TstPacemaker::aPendingFenceIsReported()
     const auto stuck = lost(u"2.1/fencing_path_broken"_s);
     QVERIFY(stuck);
     QCOMPARE(stuck->kind, ProblemKind::FencingFails);
-    QCOMPARE(stuck->remedy, Remedy::AckFence);
+    QCOMPARE(stuck->remedy, VerbKind::AckFence);
     QVERIFY2(logText(fenced->summary).contains(u"1 resource down"_s),
              qPrintable(logText(fenced->summary)));
     QVERIFY2(logText(stuck->summary).contains(u"1 resource down"_s),
