@@ -5,10 +5,10 @@
 #include "core/base/message.h"
 #include "core/base/names.h"
 #include "core/model/facts/jobintent.h"
+#include "core/model/facts/verbkind.h"
 
 #include <QJsonObject>
 
-#include "core/model/facts/verbkind.h"
 #include <span>
 
 // The actions that can be requested, independent of the cluster type. Each Stack implements them.

@@ -5,9 +5,9 @@
 #include "core/action/safety/verbcommand.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/vm.h"
+#include "core/plan/verbs.h"
 #include "gui/base/words.h"
 
-#include "core/plan/verbs.h"
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;

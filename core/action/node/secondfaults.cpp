@@ -59,9 +59,9 @@ private:
             return !m_changes.guests.contains(problem.guest);
         if (problem.kind == QuorumServerLost)
             return !m_changes.nodes.isEmpty();
-        return QList{GuestFailed, ResourceFailed, GuestBlocked, RunsTwice,
-                     SplitBrain,  DiskLost,       Pool}
-            .contains(problem.kind);
+        return isPoolProblem(problem.kind)
+            || QList{GuestFailed, ResourceFailed, GuestBlocked, RunsTwice, SplitBrain, DiskLost}
+                   .contains(problem.kind);
     }
 
     const PlannedChanges m_changes;

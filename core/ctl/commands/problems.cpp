@@ -10,6 +10,7 @@
 #include "core/ctl/commands/incidentsources.h"
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
+#include "core/ctl/output/remedyword.h"
 #include "core/ctl/output/statusjson.h"
 #include "core/ctl/storedincidents.h"
 #include "core/incidents/acceptances.h"
@@ -22,7 +23,6 @@
 #include "core/plan/problemfix.h"
 #include "core/session/session.h"
 
-#include "core/ctl/output/remedyword.h"
 #include <QEventLoop>
 #include <QRegularExpression>
 

@@ -11,6 +11,7 @@
 #include "core/model/health/drbd9problems.h"
 #include "core/model/health/newerwrites.h"
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/problemverdict.h"
 #include "core/model/health/replicaadvice.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/replicationverdict.h"
@@ -18,7 +19,6 @@
 
 #include <QSet>
 
-#include "core/model/health/problemverdict.h"
 #include <algorithm>
 
 using namespace Qt::StringLiterals;

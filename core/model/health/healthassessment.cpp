@@ -19,6 +19,7 @@
 #include "core/model/health/problemfixes.h"
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/problemverdict.h"
+#include "core/model/health/repairnotices.h"
 #include "core/model/health/replicaadvice.h"
 #include "core/model/health/resourcedependencies.h"
 #include "core/model/health/roleadvice.h"
@@ -30,7 +31,6 @@
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/nextfailure.h"
 
-#include "core/model/health/repairnotices.h"
 #include <algorithm>
 
 using namespace Qt::StringLiterals;

@@ -5,11 +5,11 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/poolreport.h"
+#include "core/model/health/problemverdict.h"
 #include "core/model/health/verdicts.h"
 
 #include <QSet>
 
-#include "core/model/health/problemverdict.h"
 #include <algorithm>
 
 namespace Core

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/outage.h"
 #include "core/model/health/problemtypes.h"
 #include "core/model/prediction/requirement.h"
 
 #include <QDateTime>
 
-#include "core/model/health/outage.h"
 #include <optional>
 
 namespace Core

@@ -4,9 +4,9 @@
 
 #include "core/model/health/finding.h"
 #include "core/model/health/problemkind.h"
+#include "core/model/health/remedy.h"
 #include "core/model/health/verdict.h"
 
-#include "core/model/health/remedy.h"
 #include <chrono>
 #include <optional>
 #include <span>

@@ -5,12 +5,12 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/dataproblems.h"
 #include "core/model/health/poolhealth.h"
+#include "core/model/health/problemverdict.h"
+#include "core/model/health/repairnotices.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/nextfailure.h"
 
-#include "core/model/health/problemverdict.h"
-#include "core/model/health/repairnotices.h"
 #include <algorithm>
 
 namespace Core
