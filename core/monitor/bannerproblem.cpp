@@ -6,7 +6,6 @@
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
-#include "core/model/health/problemrows.h"
 #include "core/model/health/verdicts.h"
 #include "core/monitor/subjectstates.h"
 
@@ -97,7 +96,7 @@ std::optional<TrackedProblem> silentClusterProblem(const ClusterMonitor &monitor
         return std::nullopt;
     TrackedProblem tracked = withTracking(*silence, monitor);
     const IncidentRecord *own = firstWith(records, &IncidentRecord::id, tracked.incident);
-    const bool isPlanned = own && own->planned && !critical;
+    const bool isPlanned = own && own->planned && !critical && silence->state != VerdictState::Bad;
     tracked.problem.state = isPlanned ? VerdictState::Warning : VerdictState::Bad;
     if (!own && critical)
         tracked.incident = critical->id;
@@ -125,16 +124,18 @@ std::optional<TrackedProblem> unobservedIncidentProblem(const ClusterMonitor &mo
 const Problem *worstProblemOfVerdicts(const Problems &problems)
 {
     return firstOf(problems, [&problems](const Problem &problem) {
-        if (problem.verdict == VerdictKind::None || problem.acceptance || problem.isPassing
-            || rank(problem.state) < rank(VerdictState::Warning))
+        if (problem.verdict == VerdictKind::None || problem.acceptance
+            || isMilder(problem.state, VerdictState::Warning))
             return false;
         const Problem &cause = rootCauseOf(problem, problems);
-        return !cause.acceptance && !cause.isPassing;
+        const bool isPassing = problem.isPassing || cause.isPassing;
+        return !cause.acceptance && (!isPassing || problem.state == VerdictState::Bad);
     });
 }
 } // namespace
 
-std::optional<TrackedProblem> bannerProblemOf(const ClusterMonitor &monitor, const QDateTime &now)
+std::optional<TrackedProblem> bannerProblemOf(const ClusterMonitor &monitor,
+                                              const ProblemSummary &rows, const QDateTime &now)
 {
     if (std::optional<TrackedProblem> silence = silentClusterProblem(monitor, now))
         return silence;
@@ -143,12 +144,12 @@ std::optional<TrackedProblem> bannerProblemOf(const ClusterMonitor &monitor, con
         leading = unobservedIncidentProblem(monitor);
     const Problems &problems = monitor.view().health.problems;
     const Problem *worst = worstProblemOfVerdicts(problems);
-    if (worst && (!leading || rank(leading->problem.state) < rank(worst->state))) {
+    if (worst && (!leading || isMilder(leading->problem.state, worst->state))) {
         leading = withTracking(rootCauseOf(*worst, problems), monitor);
         leading->problem.state = worst->state;
     }
-    if (leading)
-        leading->problem = withEffects(leading->problem, effectsOf(leading->problem, problems));
+    if (const ProblemRow *row = leading ? rows.openRowOf(leading->problem.id()) : nullptr)
+        leading->problem = row->shown(leading->problem);
     return leading;
 }
 } // namespace Core

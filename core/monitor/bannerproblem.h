@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/problemrows.h"
 #include "core/monitor/clustermonitor.h"
 
 #include <optional>
@@ -9,7 +10,9 @@
 namespace Core
 {
 // The problem that the banner and the cluster's icon show, with the severity that they give it.
-// Neither is milder than a verdict, unless its problem is accepted or is passing by itself. A loss
-// of contact is critical if it is complete, or if it hides the course of a critical incident.
-std::optional<TrackedProblem> bannerProblemOf(const ClusterMonitor &monitor, const QDateTime &now);
+// Neither is milder than a verdict, unless its problem is accepted, or is a warning that passes
+// by itself. A loss of contact is critical if it is complete, or if it hides the course of a
+// critical incident.
+std::optional<TrackedProblem> bannerProblemOf(const ClusterMonitor &monitor,
+                                              const ProblemSummary &rows, const QDateTime &now);
 } // namespace Core

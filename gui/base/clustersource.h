@@ -4,6 +4,7 @@
 
 #include "core/collect/forecasts.h"
 #include "core/collect/snapshotstore.h"
+#include "core/model/health/problemrows.h"
 #include "core/store/history.h"
 
 #include <QObject>
@@ -41,6 +42,10 @@ public:
         return std::nullopt;
     }
     virtual bool awaitsFirstPoll() const { return false; } // some probes have never returned
+    Core::Readings readings() const
+    {
+        return awaitsFirstPoll() ? Core::Readings::Awaited : Core::Readings::Complete;
+    }
     virtual Core::History *history() const { return nullptr; } // null if no history is recorded
     // The controls of a recording, in which no action reaches a machine; null for a live cluster.
     virtual ReplayControl *replay() const { return nullptr; }

@@ -84,7 +84,7 @@ ProblemsPage::ProblemsPage(const Theme &theme, QWidget *parent)
     whenLanguageChanges(this, [this] {
         m_title->setText(tr("Problems"));
         m_list->setAccessibleName(tr("Problems"));
-        showCounts({}, 0);
+        showCounts({});
         refresh();
     });
 }
@@ -155,17 +155,11 @@ void ProblemsPage::refresh()
         noteRunningPlan(m_problems, *plan, *m_source->snapshot());
     for (Core::TrackedProblem &tracked : m_problems)
         insertClusterName(tracked.problem, m_cluster);
-    QList<Core::ProblemRow> open;
-    QList<Core::ProblemRow> accepted;
-    for (const Core::ProblemRow &row : Core::problemRowsOf(withoutTracking(m_problems))) {
-        if (row.members.first().acceptance)
-            accepted << row;
-        else if (!isChecking || row.members.first().state != Core::VerdictState::Unknown)
-            open << row;
-    }
-    showCounts(open, accepted.size());
+    const Core::ProblemSummary summary = Core::problemSummaryOf(
+        withoutTracking(m_problems), m_source ? m_source->readings() : Core::Readings::Complete);
+    showCounts(summary);
     const bool showsOpen = m_filter->choice() == OpenProblems;
-    m_rows = showsOpen ? open : accepted;
+    m_rows = showsOpen ? summary.open : summary.accepted;
     m_list->setRows(m_rows, m_source ? m_source->now() : QDateTime());
     m_list->setVisible(!m_rows.isEmpty());
     m_empty->setVisible(m_rows.isEmpty());
@@ -178,14 +172,13 @@ void ProblemsPage::refresh()
     showSelected();
 }
 
-// The first number is that of the sidebar's badge.
-void ProblemsPage::showCounts(const QList<Core::ProblemRow> &open, qsizetype accepted)
+void ProblemsPage::showCounts(const Core::ProblemSummary &summary)
 {
-    const qsizetype faults = std::ranges::count_if(open, &Core::ProblemRow::needsAttention);
-    const qsizetype advice = open.size() - faults;
-    m_filter->setTexts({advice == 0 ? tr("Open (%1)").arg(faults)
-                                    : tr("Open (%1), advice (%2)").arg(faults).arg(advice),
-                        tr("Accepted (%1)").arg(accepted)});
+    const qsizetype advice = summary.adviceCount();
+    m_filter->setTexts({advice == 0
+                            ? tr("Open (%1)").arg(summary.faultCount)
+                            : tr("Open (%1), advice (%2)").arg(summary.faultCount).arg(advice),
+                        tr("Accepted (%1)").arg(summary.accepted.size())});
 }
 
 std::optional<Core::TrackedProblem> ProblemsPage::problemWithId(const QString &id) const

@@ -59,7 +59,7 @@ protected:
 private:
     void connectParts();
     std::optional<Core::TrackedProblem> problemWithId(const QString &id) const;
-    void showCounts(const QList<Core::ProblemRow> &open, qsizetype accepted);
+    void showCounts(const Core::ProblemSummary &summary);
     void showSelected();
     void fix(const QString &id);
     std::optional<Core::ProblemRow> rowStartingWith(const QString &id) const;

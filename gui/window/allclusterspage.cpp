@@ -4,7 +4,6 @@
 
 #include "core/incidents/failoverproofs.h"
 #include "core/incidents/incidentstore.h"
-#include "core/monitor/bannerproblem.h"
 #include "core/stack/stacks.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/languages.h"
@@ -34,13 +33,9 @@ Cell clusterStateCell(const QString &text, Tone tone)
     return {.text = text, .tone = tone, .sign = true};
 }
 
-Cell verdictCell(const Core::Verdict &verdict, const OpenCluster &cluster)
+Cell verdictCell(const Core::Verdict &verdict)
 {
-    const bool isChecking
-        = verdict.state == Core::VerdictState::Unknown && cluster.source->awaitsFirstPoll();
-    return clusterStateCell(isChecking ? AllClustersPage::tr("Checking…")
-                                       : Core::rendered(verdict.headline),
-                            toneOf(verdict.state));
+    return clusterStateCell(Core::rendered(verdict.headline), toneOf(verdict.state));
 }
 
 // Not "never": a failover may precede this computer's records.
@@ -207,14 +202,14 @@ QList<Cell> AllClustersPage::cellsOf(const QString &name) const
     const OpenCluster *cluster = m_clusters.find(name);
     if (!cluster)
         return {clusterStateCell(name, Tone::Unknown), plainCell(tr("Not connected"))};
-    const Core::Health &health = cluster->view.health;
-    QList<Cell> cells{clusterStateCell(name, m_clusters.tone(name)),
-                      verdictCell(health.service, *cluster), verdictCell(health.data, *cluster),
-                      verdictCell(health.nextFailure, *cluster), lastFailoverCell(*cluster)};
+    const Core::ClusterSummary summary = cluster->summary();
+    QList<Cell> cells{clusterStateCell(name, toneOf(summary.state)), verdictCell(summary.service),
+                      verdictCell(summary.data), verdictCell(summary.nextFailure),
+                      lastFailoverCell(*cluster)};
     const bool awaitsLogin = m_awaitingLogin.contains(name);
-    const auto banner = Core::bannerProblemOf(cluster->monitor, cluster->source->now());
+    const std::optional<Core::TrackedProblem> &banner = summary.banner;
     QString detail = Core::platformNameOf(*cluster->view.snapshot);
-    if (awaitsLogin && health.service.state == Core::VerdictState::Unknown) {
+    if (awaitsLogin && summary.service.state == Core::VerdictState::Unknown) {
         cells[Service] = clusterStateCell(tr("Login required\nClick to log in"), Tone::Unknown);
         cells[Data] = cells[Failover] = {};
     } else if (banner && banner->problem.kind == Core::ProblemKind::ClusterUnreachable) {

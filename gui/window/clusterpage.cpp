@@ -3,7 +3,6 @@
 #include "gui/window/clusterpage.h"
 
 #include "core/incidents/incidentstore.h"
-#include "core/monitor/bannerproblem.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalpanel.h"
@@ -232,25 +231,21 @@ void ClusterPage::refresh()
 void ClusterPage::showVerdicts()
 {
     const OpenCluster &cluster = *m_clusters.current();
-    Core::Health health = cluster.view.health;
-    for (Core::Verdict *verdict : {&health.service, &health.data, &health.nextFailure}) {
-        if (verdict->state == Core::VerdictState::Unknown && cluster.source->awaitsFirstPoll())
-            *verdict = {.headline = Core::Message::tr("Checking…")};
-    }
+    Core::ClusterSummary summary = cluster.summary();
     const Core::Message progress = cluster.setup() ? cluster.setup()->progress() : Core::Message();
     if (!progress.isEmpty()) {
-        health.service = {.headline = Core::Message::tr("No cluster yet")};
-        health.nextFailure = {.headline = progress};
+        summary.service = {.headline = Core::Message::tr("No cluster yet")};
+        summary.nextFailure = {.headline = progress};
     }
-    m_banner->show(health);
-    std::optional<Core::TrackedProblem> leading
-        = Core::bannerProblemOf(cluster.monitor, cluster.source->now());
+    m_banner->show(summary);
+    std::optional<Core::TrackedProblem> &leading = summary.banner;
     if (leading)
         insertClusterName(leading->problem, cluster.nameInCommands());
     const ActionRecord *action = m_center.runningActionOn(cluster.name);
     const auto isEffect
         = effectFilter(action ? &action->plan() : nullptr, *cluster.view.snapshot, cluster.setup());
-    if (leading ? isEffect(leading->problem) : std::ranges::any_of(health.problems, isEffect))
+    if (leading ? isEffect(leading->problem)
+                : std::ranges::any_of(cluster.view.health.problems, isEffect))
         m_banner->showProgress(*action);
     else
         m_banner->showProblem(leading,

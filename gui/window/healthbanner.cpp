@@ -70,11 +70,11 @@ HealthBanner::HealthBanner(const Theme &theme, QWidget *parent)
     });
 }
 
-void HealthBanner::show(const Core::Health &health)
+void HealthBanner::show(const Core::ClusterSummary &summary)
 {
-    m_cells[0]->show(health.service);
-    m_cells[1]->show(health.data);
-    m_cells[2]->show(health.nextFailure);
+    m_cells[0]->show(summary.service);
+    m_cells[1]->show(summary.data);
+    m_cells[2]->show(summary.nextFailure);
 }
 
 void HealthBanner::showProblem(const std::optional<Core::TrackedProblem> &leading,
@@ -117,15 +117,8 @@ void HealthBanner::updateNotice()
     m_details->setVisible(hasReminder || (m_leading && !m_leading->incident.isEmpty()));
     if (m_leading) {
         const Core::Problem &problem = m_leading->problem;
-        const bool isUrgent = !problem.summary.isEmpty();
-        // The button already offers the next step of a job.
-        const bool hidesCause = !problem.cause.isEmpty() && problem.cause != problem.consequence;
-        const bool showsNextStep = ((isUrgent && !hidesCause) || problem.detail().isEmpty())
-            && problem.remedy != Core::Remedy::ResumeJob;
-        m_notice->show(toneOf(problem.state),
-                       Core::rendered(isUrgent ? problem.summary : problem.title),
-                       shortenedForBanner(
-                           Core::rendered(showsNextStep ? problem.nextStep : problem.detail())));
+        m_notice->show(toneOf(problem.state), Core::rendered(problem.headline()),
+                       shortenedForBanner(Core::rendered(problem.lineBelowHeadline())));
     } else if (hasReminder) {
         m_notice->show(Tone::Neutral, Core::rendered(m_reminder.headline),
                        Core::rendered(m_reminder.sentence));

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/model/health/problem.h"
-#include "core/monitor/clustermonitor.h"
+#include "core/monitor/clustersummary.h"
 #include "gui/base/clusterview.h"
 #include "gui/base/subject.h"
 #include "gui/base/theme.h"
@@ -25,7 +25,7 @@ class HealthBanner : public QWidget
     Q_OBJECT
 public:
     explicit HealthBanner(const Theme &theme, QWidget *parent = nullptr);
-    void show(const Core::Health &health);
+    void show(const Core::ClusterSummary &summary); // its verdicts
     // Shows the main problem, or the reminder of past incidents if there is none.
     void showProblem(const std::optional<Core::TrackedProblem> &leading,
                      const IncidentReminder &reminder);

@@ -3,13 +3,17 @@
 #include "gui/window/openclusters.h"
 
 #include "core/incidents/incidentstore.h"
-#include "core/monitor/bannerproblem.h"
 #include "core/setup/setupchecks.h"
 
 #include <algorithm>
 
 namespace Gui
 {
+Core::ClusterSummary OpenCluster::summary() const
+{
+    return Core::clusterSummaryOf(monitor, source->now(), source->readings());
+}
+
 Core::SetupChecks *OpenCluster::setup() const
 {
     return view.snapshot && setupChecks && setupChecks->appliesTo(*view.snapshot) ? setupChecks
@@ -67,28 +71,13 @@ QStringList OpenClusters::names() const
 Tone OpenClusters::tone(const QString &name) const
 {
     const OpenCluster *cluster = find(name);
-    if (!cluster)
-        return Tone::Unknown;
-    const Core::Health &health = cluster->view.health;
-    Tone tone = worse(toneOf(health.service.state), toneOf(health.data.state));
-    if (const auto leading = Core::bannerProblemOf(cluster->monitor, cluster->source->now()))
-        tone = worse(tone, toneOf(leading->problem.state)); // at least as severe as the banner
-    return worse(tone, toneOf(health.nextFailure.state));
+    return cluster ? toneOf(cluster->summary().state) : Tone::Unknown;
 }
 
 QString OpenClusters::worstVerdictText(const QString &name) const
 {
     const OpenCluster *cluster = find(name);
-    const Tone worst = tone(name);
-    if (!cluster || (worst != Tone::Bad && worst != Tone::Warning))
-        return {};
-    const Core::Health &health = cluster->view.health;
-    for (const Core::Verdict *verdict : {&health.service, &health.data, &health.nextFailure}) {
-        if (toneOf(verdict->state) == worst)
-            return Core::rendered(verdict->headline);
-    }
-    const auto leading = Core::bannerProblemOf(cluster->monitor, cluster->source->now());
-    return leading ? Core::rendered(leading->problem.title) : QString();
+    return cluster ? Core::rendered(cluster->summary().headline) : QString();
 }
 
 QString OpenClusters::noClusterMessage()

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/monitor/clustermonitor.h"
+#include "core/monitor/clustersummary.h"
 #include "gui/base/clusterview.h"
 #include "gui/base/eventlog.h"
 #include "gui/base/statusstyle.h"
@@ -27,6 +28,7 @@ struct OpenCluster {
     const Core::StateHistory &lanes = monitor.past().lanes;
     Core::SetupChecks *setupChecks = nullptr; // lives as long as the source
 
+    Core::ClusterSummary summary() const;
     Core::SetupChecks *setup() const; // null if setup does not apply to this cluster
     QString nameInCommands() const; // the name that binomectl expects
 };
@@ -42,8 +44,8 @@ public:
     void remove(const QString &name);
     OpenCluster *find(const QString &name) const; // null if the cluster is not open
     QStringList names() const;
-    Tone tone(const QString &name) const; // the worst verdict
-    QString worstVerdictText(const QString &name) const; // that verdict as text; empty if healthy
+    Tone tone(const QString &name) const; // of its summary; Unknown if it is not open
+    QString worstVerdictText(const QString &name) const; // the reason for it; empty if healthy
 
     // Sets the displayed cluster. A name that is not open selects none.
     void setCurrent(const QString &name) { m_current = find(name) ? name : QString(); }

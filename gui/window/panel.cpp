@@ -3,9 +3,7 @@
 #include "gui/window/panel.h"
 
 #include "core/incidents/incidentstore.h"
-#include "core/model/health/problemrows.h"
 #include "core/model/health/resourceterms.h"
-#include "core/monitor/bannerproblem.h"
 #include "core/stack/pve/clustertasks.h"
 #include "gui/alerts/alertmodels.h"
 #include "gui/base/clusterview.h"
@@ -52,20 +50,9 @@ PanelBadge replicationBadge(const OpenCluster &cluster)
 
 PanelBadge problemsBadge(const OpenCluster &cluster)
 {
-    const bool isChecking = cluster.source->awaitsFirstPoll();
-    qsizetype count = 0;
-    Tone worst = Tone::Neutral;
-    for (const Core::ProblemRow &row : Core::problemRowsOf(cluster.view.health.problems)) {
-        const Core::VerdictState state = row.lead().state;
-        if (!row.needsAttention() || (isChecking && state == Core::VerdictState::Unknown))
-            continue;
-        ++count;
-        worst = worse(worst, toneOf(state));
-    }
-    // A cluster that has gone silent is red, although its problems are only unknown.
-    if (const auto banner = Core::bannerProblemOf(cluster.monitor, cluster.source->now()))
-        worst = worse(worst, toneOf(banner->problem.state));
-    return {countBadge(count).text, worst};
+    const Core::ProblemSummary problems = cluster.summary().problems;
+    return {countBadge(problems.faultCount).text,
+            problems.state == Core::VerdictState::Ok ? Tone::Neutral : toneOf(problems.state)};
 }
 
 PanelBadge incidentsBadge(const OpenCluster &cluster)

@@ -7,7 +7,7 @@
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/problemrows.h"
-#include "core/monitor/bannerproblem.h"
+#include "core/monitor/clustersummary.h"
 #include "core/plan/problemfix.h"
 #include "core/stack/stacks.h"
 
@@ -47,7 +47,7 @@ QStringList wrongCounts(const Health &health, const GuestTruth &truth)
             wrong << u"guest %1 runs, and is shown as down"_s.arg(problem.subject);
     }
     static const QRegularExpression counted(
-        uR"(^(?:(\d+) \S+ (?:down|not running)(?:, and possibly (\d+) more)?|\w+ .* is not running)$)"_s);
+        uR"(^(?:(\d+) \S+ (?:down|not running)|\w+ .* is not running)(?:, and possibly (\d+) more)?$)"_s);
     const QString headline = logText(health.service.headline);
     if (const QRegularExpressionMatch match = counted.match(headline); match.hasMatch()) {
         const size_t named = std::max(match.captured(1).toUInt(), 1U);
@@ -161,7 +161,7 @@ QStringList ScreenJudge::check(const ClusterMonitor &monitor, const GuestTruth &
     if (std::exchange(m_judged, view.snapshot) == view.snapshot)
         return complaints;
     const QList<ProblemRow> rows = problemRowsOf(view.health.problems);
-    complaints << wrongColours(view.health, rows, bannerProblemOf(monitor, now))
+    complaints << wrongColours(view.health, rows, clusterSummaryOf(monitor, now).banner)
                << differencesInTerminal(view, rows) << rowsWithoutWayOut(rows, *view.snapshot)
                << brokenPromises(view.health.problems, now);
     const QMap<QString, QDateTime> earlier = std::exchange(m_wrongSince, {});

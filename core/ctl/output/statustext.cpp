@@ -172,47 +172,56 @@ QString problemStateText(const Problem &problem)
     return problem.isAdvice() ? rendered(Message::tr("advice")) : verdictText(problem.state);
 }
 
-bool isListedInStatus(const Problem &problem, Verbosity verbosity)
+// The others have their own sections.
+bool isListedInVerboseStatus(const Problem &problem)
 {
-    if (verbosity == Verbosity::Normal)
-        return !problem.isAdvice() && !problem.acceptance && problem.explainedBy.isEmpty();
-    // These have their own sections.
     return !problem.isAdvice()
         || (problem.kind != ProblemKind::DesignRisk && !isCheckResult(problem.kind));
 }
 
-QString statusProblemsText(const Problems &problems, Verbosity verbosity)
+// The problem of the banner is listed even if it is not the first of its row.
+Problems problemsInStatus(const Problems &problems, const ProblemSummary &summary,
+                          Verbosity verbosity)
 {
+    Problems listed;
+    if (verbosity != Verbosity::Normal) {
+        for (const Problem &problem : problems) {
+            const ProblemRow *row = summary.openRowOf(problem.id());
+            if (isListedInVerboseStatus(problem))
+                listed << (row && row->members.size() == 1 ? row->lead() : problem);
+        }
+        return listed;
+    }
     const std::optional<Problem> urgent = urgentProblem(problems);
+    for (const ProblemRow &row : summary.open) {
+        if (row.needsAttention())
+            listed << row.lead();
+        if (urgent && urgent != row.members.first()
+            && (row.members + row.effects).contains(*urgent))
+            listed << *urgent;
+    }
+    return listed;
+}
+
+QString statusProblemsText(const Problems &listed)
+{
+    const std::optional<Problem> urgent = urgentProblem(listed);
     QList<QStringList> rows;
-    for (const Problem &listed : problems) {
-        if (listed != urgent && !isListedInStatus(listed, verbosity))
-            continue;
-        const Problem problem = listed.explainedBy.isEmpty()
-            ? withEffects(listed, effectsOf(listed, problems))
-            : listed;
-        rows << QStringList{problemStateText(problem),
-                            rendered(problem.summary.isEmpty() ? problem.title : problem.summary)};
+    for (const Problem &problem : listed) {
+        rows << QStringList{problemStateText(problem), rendered(problem.headline())};
         if (!problem.cause.isEmpty() && problem.cause != problem.consequence)
             rows << QStringList{{}, rendered(problem.cause)};
-        if (listed == urgent && !problem.nextStep.isEmpty())
+        if (problem == urgent && !problem.nextStep.isEmpty())
             rows << QStringList{{}, rendered(problem.nextStep)};
     }
     return rows.isEmpty() ? rendered(Message::tr("No open problems")) + u'\n'
                           : wrappedTable(rows, statusWidth);
 }
 
-QString adviceCountText(const Problems &problems)
+QString adviceCountText(const ProblemSummary &summary)
 {
-    qint64 advice = 0;
-    qint64 accepted = 0;
-    for (const ProblemRow &row : problemRowsOf(problems)) {
-        const Problem &problem = row.members.first();
-        if (problem.acceptance)
-            ++accepted;
-        else if (problem.isAdvice())
-            ++advice;
-    }
+    const qint64 advice = summary.adviceCount();
+    const qint64 accepted = summary.accepted.size();
     if (accepted > 0)
         return rendered(Message::tr("Advice: %1; accepted problems: %2 (see --verbose)",
                                     {advice, accepted}))
@@ -243,7 +252,7 @@ QString powerText(PowerState state)
 
 QString statusText(const ClusterSnapshot &snapshot, const Health &health, Verbosity verbosity)
 {
-    const Problems &problems = health.problems;
+    const ProblemSummary summary = problemSummaryOf(health.problems);
     QList<QStringList> machines;
     for (const Machine &machine : snapshot.machines)
         machines << machineRow(machine, snapshot);
@@ -254,11 +263,11 @@ QString statusText(const ClusterSnapshot &snapshot, const Health &health, Verbos
                        statusWidth)
         + u'\n' + wrappedTable(machines, statusWidth)
         + statusGuestsText(guestsOf(snapshot), verbosity) + u'\n'
-        + statusProblemsText(problems, verbosity);
+        + statusProblemsText(problemsInStatus(health.problems, summary, verbosity));
     if (const std::optional<Job> job = runningAction(snapshot))
         text += rendered(runningJobText(*job)).simplified() + u'\n';
     if (verbosity == Verbosity::Normal)
-        return text + adviceCountText(problems);
+        return text + adviceCountText(summary);
     text += failuresText(health, snapshot) + risksText(health);
     const QList<Finding> findings = statusFindingsOf(health, snapshot);
     for (const Finding &finding : findings)

@@ -16,6 +16,14 @@ QString Problem::id() const
     return subject.isEmpty() ? code() : QString(code() + u':' + subject);
 }
 
+const Message &Problem::lineBelowHeadline() const
+{
+    const bool hasOwnCause = !cause.isEmpty() && cause != consequence;
+    const bool isDetailKnown = (!summary.isEmpty() && !hasOwnCause) || detail().isEmpty();
+    // The button of a job already offers its next step.
+    return isDetailKnown && remedy != Remedy::ResumeJob ? nextStep : detail();
+}
+
 Problem makeProblem(ProblemKind kind, const QString &subject, const Message &consequence,
                     const EvidenceRef &evidence)
 {

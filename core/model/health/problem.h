@@ -67,6 +67,8 @@ struct Problem {
     QString id() const; // "CODE:SUBJECT", or the code alone
     bool hasId(const QString &candidate) const; // also accepts its id of release 1.0
     const Message &detail() const { return cause.isEmpty() ? consequence : cause; }
+    const Message &headline() const { return summary.isEmpty() ? title : summary; }
+    const Message &lineBelowHeadline() const; // the deciding fact, or else what to do
     bool isAdvice() const { return state == VerdictState::Ok; }
 
     friend bool operator==(const Problem &, const Problem &) = default;

@@ -98,13 +98,12 @@ Message titleWithSubjects(const SharedCause &cause, const Problems &members)
         return message(cause.title);
     return Message::tr("%1 (%2)", {MessageList{message(cause.title)}, shortList(names)});
 }
-} // namespace
 
 Problem withEffects(Problem cause, const Problems &effects)
 {
     QStringList down;
     for (const Problem &effect : effects) {
-        if (effect.verdict != VerdictKind::Service && effect.verdict != VerdictKind::Data)
+        if (effect.verdict == VerdictKind::None)
             continue;
         if (rank(effect.state) > std::max(rank(cause.state), rank(VerdictState::Unknown)))
             cause.state = effect.state;
@@ -125,24 +124,13 @@ Problem withEffects(Problem cause, const Problems &effects)
         cause.summary = withNames(cause.summary);
     return cause;
 }
+} // namespace
 
-Problems effectsOf(const Problem &cause, const Problems &problems)
+Problem ProblemRow::shown(Problem member) const
 {
-    const QString id = cause.id();
-    Problems effects;
-    for (const Problem &problem : problems) {
-        if (!problem.explainedBy.isEmpty()
-            && (problem.explainedBy == id || rootCauseOf(problem, problems).id() == id))
-            effects << problem;
-    }
-    return effects;
-}
-
-Problem ProblemRow::lead() const
-{
-    Problem first = withEffects(members.first(), effects);
-    first.title = title;
-    return first;
+    if (id.startsWith("cause:"_L1))
+        member.title = title;
+    return withEffects(std::move(member), effects);
 }
 
 bool ProblemRow::needsAttention() const
@@ -181,5 +169,28 @@ QList<ProblemRow> problemRowsOf(const Problems &problems)
         return row.lead().state == VerdictState::Bad;
     });
     return rows;
+}
+
+const ProblemRow *ProblemSummary::openRowOf(const QString &memberId) const
+{
+    return firstOf(open, [&memberId](const ProblemRow &row) {
+        return firstWith(row.members, &Problem::id, memberId) != nullptr;
+    });
+}
+
+ProblemSummary problemSummaryOf(const Problems &problems, Readings readings)
+{
+    ProblemSummary summary;
+    for (const ProblemRow &row : problemRowsOf(problems)) {
+        const Problem lead = row.lead();
+        if (lead.acceptance) {
+            summary.accepted << row;
+        } else if (readings == Readings::Complete || lead.state != VerdictState::Unknown) {
+            summary.open << row;
+            summary.faultCount += row.needsAttention() ? 1 : 0;
+            summary.state = std::max(summary.state, lead.state, isMilder);
+        }
+    }
+    return summary;
 }
 } // namespace Core

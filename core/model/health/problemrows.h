@@ -13,16 +13,29 @@ struct ProblemRow {
     Problems members; // worst first; never empty
     Problems effects = {}; // the problems that the members explain
 
-    // The first member as every view shows it: with the title of the row, and with its effects.
-    Problem lead() const;
+    // A member as every view shows it: it covers the subjects of the row, is as severe as the
+    // effects, and names the guests that they keep down.
+    Problem shown(Problem member) const;
+    Problem lead() const { return shown(members.first()); }
     bool needsAttention() const; // it is neither advice nor accepted
 };
 
-// A cause is as severe as what it does to the service and the data, and names the guests that it
-// keeps down.
-Problem withEffects(Problem cause, const Problems &effects);
-Problems effectsOf(const Problem &cause, const Problems &problems); // direct or not
-
 // `problems` is sorted, worst first. Accepted and open problems never share a row.
 QList<ProblemRow> problemRowsOf(const Problems &problems);
+
+// Until every probe has returned once, an unknown fact is not a problem.
+enum class Readings : quint8 { Complete, Awaited };
+
+// The rows as every list and badge divides and counts them.
+struct ProblemSummary {
+    QList<ProblemRow> open; // includes the advice
+    QList<ProblemRow> accepted;
+    qsizetype faultCount = 0; // the open rows that need attention
+    VerdictState state = VerdictState::Ok; // of the worst open row
+
+    qsizetype adviceCount() const { return open.size() - faultCount; }
+    const ProblemRow *openRowOf(const QString &memberId) const;
+};
+
+ProblemSummary problemSummaryOf(const Problems &problems, Readings readings = Readings::Complete);
 } // namespace Core

@@ -13,6 +13,11 @@ int rank(VerdictState state)
     return state == VerdictState::Unknown ? 1 : state == VerdictState::Ok ? 0 : int(state);
 }
 
+bool isMilder(VerdictState a, VerdictState b)
+{
+    return rank(a) < rank(b);
+}
+
 Verdict worse(Verdict a, Verdict b)
 {
     return rank(b.state) > rank(a.state) ? std::move(b) : std::move(a);

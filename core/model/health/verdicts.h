@@ -9,6 +9,7 @@ namespace Core
 {
 // Problems rank above Unknown, which ranks above Ok.
 int rank(VerdictState state);
+bool isMilder(VerdictState a, VerdictState b);
 Verdict worse(Verdict a, Verdict b);
 
 Verdict unknownStateVerdict(Message reason, const QList<EvidenceRef> &evidence = {});
