@@ -175,6 +175,13 @@ Problem maintenanceProblem(const NodeName &node, const ClusterSnapshot &snapshot
                     .remedy = isCluster ? VerbKind::ArmHa : VerbKind::EndMaintenance,
                     .node = node};
     kindOf(snapshot).describeMaintenance(problem, snapshot);
+    if (isCluster)
+        return problem;
+    const Machine &machine = machineOf(snapshot, node);
+    const bool isAway = !isMachineReachable(machine) || hasLeftCluster(machine, snapshot);
+    problem.nextStep = isAway
+        ? Message::tr("Bring %1 back, then end its maintenance", {node.text()})
+        : Message::tr("End the maintenance when the work is done");
     return problem;
 }
 } // namespace

@@ -29,6 +29,7 @@ constexpr auto guestStartTime = 10s; // time for the HA manager to start the gue
 constexpr auto longestFencing = 180s;
 constexpr auto membershipLagAfterToken = 15s;
 constexpr auto expectedPowerOnTime = 30s;
+constexpr auto restartIsLateAfter = 30s;
 
 // Guests that should run, and run nowhere.
 struct MissingGuests {
@@ -146,9 +147,10 @@ Message NodeAssessment::expectedRestartText(std::chrono::milliseconds delay) con
             && kindOf(m_snapshot).storage({guest, m_peer.name, false, takeover, m_snapshot}).fate
             == Fate::StaysDown;
     });
-    const Message restart
-        = Message::tr("Restart on %1 expected at about %2",
-                      {m_peer.name.text(), m_node.contact.since->addMSecs(delay.count())});
+    const QDateTime expected = m_node.contact.since->addMSecs(delay.count());
+    const Message restart = hasTimeElapsed(expected, restartIsLateAfter)
+        ? Message::tr("The restart on %1 is taking longer than predicted", {m_peer.name.text()})
+        : Message::tr("Restart on %1 expected at about %2", {m_peer.name.text(), expected});
     if (stuck.count == 0)
         return restart;
     const Message staysDown
