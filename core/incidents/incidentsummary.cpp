@@ -4,6 +4,7 @@
 
 #include "core/base/messagecatalog.h"
 #include "core/incidents/incidentguests.h"
+#include "core/model/facts/firstof.h"
 
 #include <algorithm>
 
@@ -35,6 +36,15 @@ MessageList longestDowntimes(const IncidentRecord &record)
     return {message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"), {downtimes}, int(omitted))};
 }
 } // namespace
+
+bool isLeftDown(const IncidentOutage &outage, const IncidentRecord &record)
+{
+    if (outage.until.isValid() || !record.until.isValid())
+        return !outage.until.isValid();
+    const TopologyItem *guest
+        = firstWith(record.after.guests, &TopologyItem::name, guestTitle(record, outage.guest));
+    return guest && (guest->node.isEmpty() || guest->tone == Tone::Bad);
+}
 
 Message incidentTitle(IncidentType type, const QString &subject)
 {
@@ -84,6 +94,9 @@ Message summaryOf(const IncidentRecord &record)
 {
     const MessageList downtime = longestDowntimes(record);
     const QList<Argument> arguments{record.from, record.until, MessageList{record.title}, downtime};
+    if (hasEndedWithGuestDown(record))
+        return Message::tr("Ended with a guest still down (began %1): %2. Downtime: %3",
+                           {record.from, MessageList{record.title}, downtime});
     if (downtime.isEmpty() && hasUnknownEnd(record))
         return Message::tr("Resolved (began %1, end unknown): %2",
                            {record.from, MessageList{record.title}});
@@ -125,6 +138,13 @@ bool hasUnknownEnd(const IncidentRecord &record)
     return std::ranges::any_of(record.timeline, [&record](const TimelineEntry &entry) {
         return entry.basis == TimeBasis::Inferred && entry.at == record.until
             && (isUnobservedEnd(entry) || codeOf(entry.text) == unlogged);
+    });
+}
+
+bool hasEndedWithGuestDown(const IncidentRecord &record)
+{
+    return std::ranges::any_of(record.outages, [&record](const IncidentOutage &outage) {
+        return record.until.isValid() && isLeftDown(outage, record);
     });
 }
 

@@ -19,6 +19,11 @@ bool isUnobservedEnd(const TimelineEntry &entry);
 TimelineEntry unloggedEndEntry(const QDateTime &lastLine);
 // Whether `until` is only the last sign of the incident, so that its duration is unknown.
 bool hasUnknownEnd(const IncidentRecord &record);
+// Whether the guest is down now, or was when the incident ended. An outage can also lack its end
+// because nobody observed it.
+bool isLeftDown(const IncidentOutage &outage, const IncidentRecord &record);
+// Whether it has ended although one of its guests did not run, so that it is not resolved.
+bool hasEndedWithGuestDown(const IncidentRecord &record);
 void clearUnknownEnd(IncidentRecord &record); // removes `until` and its placeholder entry
 TimelineEntry monitoringStoppedEntry(const QDateTime &at);
 bool wasMonitoringInterrupted(const IncidentRecord &record);

@@ -260,9 +260,13 @@ void IncidentTracker::evaluate()
     const quint64 firstNewEvent = std::exchange(m_nextEvent, m_sources.log.next());
     for (TrackedIncident &incident : m_incidents) {
         incident.followOutages(m_outages.all(), moment);
-        if (!incident.isOpen())
+        if (incident.record().until.isValid())
             continue;
         addEvents(incident, firstNewEvent, moment);
+        if (incident.isLingering()) {
+            incident.endIfGuestsRun(moment);
+            continue;
+        }
         const QString &id = incident.record().id;
         if (!presence.open.contains(id) && presence.accepted.contains(id))
             incident.endAsAccepted(moment);

@@ -136,9 +136,12 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
     QDateTime from = condition.since.isValid() ? std::min(condition.since, firstSeen) : firstSeen;
     // Overlapping incidents are merged, so a recurrence must start after its predecessor.
     for (TrackedIncident &earlier : m_incidents) {
-        if (!belongsTo(condition, earlier.record()))
+        const bool isSucceeded = earlier.isLingering()
+            && familyOf(condition.type) == IncidentFamily::Membership
+            && familyOf(earlier.record().type) == IncidentFamily::Membership;
+        if (!isSucceeded && !belongsTo(condition, earlier.record()))
             continue;
-        if (earlier.isOpen())
+        if (!earlier.record().until.isValid())
             earlier.end(moment);
         from = std::max(from, earlier.record().until);
     }

@@ -303,6 +303,9 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
             return;
     }
     if (m_state == State::Interrupted) {
+        m_isLingering = missesGuest(moment.view);
+        if (m_isLingering)
+            return;
         const QDateTime lastSeen = lastActivityOf(m_record);
         append(unobservedEndEntry(lastSeen, m_recoveredAt));
         finish(lastSeen, moment);
@@ -319,6 +322,26 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
         return;
     if (!isClusterResuming(m_record, m_down, moment.view)
         || moment.now >= guestStartDeadline(m_record, m_recoveredAt, kindOf(*moment.view.snapshot)))
+        endIfGuestsRun(moment);
+}
+
+bool TrackedIncident::missesGuest(const ClusterView &view) const
+{
+    const auto isAboutOutage = [this](const Problem &problem) {
+        return problem.verdict == VerdictKind::Service && !problem.acceptance
+            && (problem.kind == ProblemKind::ServiceUnknown
+                || (problem.guest > 0 && m_down.contains(problem.subject)));
+    };
+    return !m_record.planned && !m_down.isEmpty()
+        && std::ranges::any_of(view.health.problems, isAboutOutage);
+}
+
+void TrackedIncident::endIfGuestsRun(const TrackedMoment &moment)
+{
+    m_isLingering = missesGuest(moment.view);
+    if (m_isLingering)
+        m_record.nextStep = {};
+    else
         end(moment);
 }
 
@@ -331,6 +354,7 @@ void TrackedIncident::end(const TrackedMoment &moment)
 void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment)
 {
     m_record.until = std::max(until, m_record.from); // the clock may have been set back
+    m_isLingering = false;
     m_record.after = incidentTopologyOf(moment.view, moment.now);
     m_record.nextStep = {};
     m_predictions.clear();

@@ -38,7 +38,9 @@ public:
     explicit TrackedIncident(IncidentRecord stored); // continues an open record
 
     const IncidentRecord &record() const { return m_record; }
-    bool isOpen() const { return !m_record.until.isValid(); }
+    bool isOpen() const { return !m_record.until.isValid() && !m_isLingering; }
+    // Its own fault is over, so it explains nothing more. It ends when its guests run again.
+    bool isLingering() const { return m_isLingering; }
     // Whether the subject has recovered. A further condition then opens a new incident.
     bool isRecovering() const { return m_state == State::WaitingForGuests || m_awaitsDecision; }
     // The condition is present, and only a new snapshot or an action can change that.
@@ -57,6 +59,7 @@ public:
     void holdOpen(); // call when a condition is present but may be transient
     void checkRecovery(const TrackedMoment &moment); // call when none of its conditions is present
     void end(const TrackedMoment &moment); // ends the incident without waiting for its guests
+    void endIfGuestsRun(const TrackedMoment &moment); // call while it lingers
     void endAsAccepted(const TrackedMoment &moment);
     // Adds another problem.
     void join(const IncidentCondition &condition, const TrackedMoment &moment);
@@ -95,6 +98,7 @@ private:
     bool isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const;
     void addOutage(const GuestOutage &outage, const TrackedMoment &moment);
     void noteLosslessFailover(const TrackedMoment &moment);
+    bool missesGuest(const ClusterView &view) const;
     void closeOutages(const TrackedMoment &moment);
     void finish(const QDateTime &until, const TrackedMoment &moment);
     void describeDataLoss();
@@ -108,6 +112,7 @@ private:
     QDateTime m_openedAt;
     QDateTime m_recoveredAt;
     CauseDetail m_causeDetail = CauseDetail::Specific;
+    bool m_isLingering = false;
     bool m_nodeWasUnreachable = false;
     bool m_nodeHadLeft = false;
     bool m_hasUnexpectedOutage = false;

@@ -28,6 +28,8 @@ Message statusOf(const IncidentRecord &incident)
         return Message::tr("Ongoing");
     if (incident.planned)
         return Message::tr("Planned");
+    if (hasEndedWithGuestDown(incident))
+        return Message::tr("Ended with a guest down");
     return hasUnknownEnd(incident) ? Message::tr("End unknown") : Message::tr("Resolved");
 }
 

@@ -65,8 +65,11 @@ std::chrono::milliseconds wholeSeconds(const QDateTime &from, const QDateTime &u
 Message outageLine(const IncidentOutage &outage, const IncidentRecord &record)
 {
     const QString guest = guestTitle(record, outage.guest);
-    if (!outage.until.isValid())
+    if (isLeftDown(outage, record))
         return Message::tr("%1: down since %2", {guest, localTimeText(outage.from)});
+    if (!outage.until.isValid())
+        return Message::tr("%1: went down at %2, and the end of its outage was not observed",
+                           {guest, localTimeText(outage.from)});
     if (outage.mayHaveBegunEarlier())
         return Message::tr("%1: was down for between %2 and %3",
                            {guest, wholeSeconds(outage.from, outage.until),
@@ -77,6 +80,10 @@ Message outageLine(const IncidentOutage &outage, const IncidentRecord &record)
 Message alertTitle(AlertEvent event, const QString &cluster, const IncidentRecord &record)
 {
     const QList<Argument> arguments{cluster, MessageList{record.title}};
+    if (event == AlertEvent::Ended && hasEndedWithGuestDown(record))
+        return record.dataLoss == DataLoss::Some
+            ? Message::tr("[%1] Ended with data loss and a guest still down: %2", arguments)
+            : Message::tr("[%1] Ended with a guest still down: %2", arguments);
     if (event == AlertEvent::Ended && record.dataLoss == DataLoss::Some)
         return record.endedByAcceptance
             ? Message::tr("[%1] Accepted with data loss: %2", arguments)

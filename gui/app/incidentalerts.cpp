@@ -5,6 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentstore.h"
+#include "core/incidents/incidentsummary.h"
 #include "core/report/keyfigures.h"
 #include "gui/settings/mutedincidents.h"
 #include "gui/window/openclusters.h"
@@ -49,6 +50,8 @@ void IncidentAlerts::announce(const QString &cluster, const Core::IncidentRecord
     QString title = tr("%1: %2");
     if (change == Change::Worsened)
         title = tr("%1: %2 (getting worse)");
+    else if (change == Change::Ended && Core::hasEndedWithGuestDown(incident))
+        title = tr("%1: %2 (ended with a guest still down)");
     else if (change == Change::Ended)
         title = tr("%1: %2 (resolved)");
     QStringList lines;

@@ -61,7 +61,8 @@ IncidentReminder makeIncidentReminder(Core::ClusterMonitor &monitor)
     if (!resolved || std::ranges::any_of(monitor.incidents().records(), isOngoingAndCritical))
         return {};
     return {.ids = {resolved->id},
-            .headline = Message::tr("Incident resolved"),
+            .headline = Core::hasEndedWithGuestDown(*resolved) ? Message::tr("Incident ended")
+                                                               : Message::tr("Incident resolved"),
             .sentence = Core::summaryOf(*resolved)};
 }
 } // namespace Gui

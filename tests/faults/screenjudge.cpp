@@ -134,7 +134,8 @@ QStringList brokenPromises(const Problems &problems, const QDateTime &now)
     return wrong;
 }
 
-// An incident is not over while a guest that it took down is still missed.
+// An incident is not resolved while a guest that it took down is still missed. It may end if a
+// later one takes the guest over.
 QStringList untrueAlerts(const QList<Watch::Alert> &alerts, const ClusterMonitor &monitor,
                          const GuestTruth &truth)
 {
@@ -145,7 +146,14 @@ QStringList untrueAlerts(const QList<Watch::Alert> &alerts, const ClusterMonitor
         if (!record || alert.event != Watch::AlertEvent::Ended || record->endedByAcceptance)
             continue;
         for (const IncidentOutage &outage : record->outages) {
-            if (!outage.until.isValid() && truth.missed.contains(outage.guest.toInt()))
+            const auto takesOver = [&outage](const IncidentRecord &other) {
+                return !other.until.isValid()
+                    && firstWith(other.outages, &IncidentOutage::guest, outage.guest);
+            };
+            const bool isHandedOver = !alert.title.contains(u"Resolved")
+                && std::ranges::any_of(monitor.incidents().records(), takesOver);
+            if (!outage.until.isValid() && truth.missed.contains(outage.guest.toInt())
+                && !isHandedOver)
                 wrong << u"“%1” is sent while guest %2 is down"_s.arg(alert.title, outage.guest);
         }
     }

@@ -24,6 +24,24 @@ private slots:
         QVERIFY2(text.contains(u"100 web: down since"), qPrintable(text));
     }
 
+    void anIncidentThatLeavesAGuestDownIsNotCalledResolved()
+    {
+        IncidentRecord record = nodeFailure();
+        record.until = nightAt(60);
+        record.outages = {{.guest = u"100"_s, .from = nightAt(10)}};
+        record.guestNames = {{u"100"_s, u"web"_s}};
+        record.after.guests = {{.name = u"100 web"_s, .tone = Tone::Neutral}};
+        Watch::Alert alert = Watch::alertOf(Watch::AlertEvent::Ended, u"c"_s, record, nightAt(60));
+        QVERIFY2(alert.title.startsWith(u"[c] Ended with a guest still down"),
+                 qPrintable(alert.title));
+        QVERIFY2(alert.message.contains(u"100 web: down since"), qPrintable(alert.message));
+
+        record.after.guests = {{.name = u"100 web"_s, .tone = Tone::Ok, .node = u"node1"_s}};
+        alert = Watch::alertOf(Watch::AlertEvent::Ended, u"c"_s, record, nightAt(60));
+        QVERIFY2(alert.title.startsWith(u"[c] Resolved"), qPrintable(alert.title));
+        QVERIFY2(!alert.message.contains(u"down since"), qPrintable(alert.message));
+    }
+
     void aGuestThatIsStillDownIsNeverOmitted()
     {
         IncidentRecord record = nodeFailure();
