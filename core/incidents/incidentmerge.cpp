@@ -160,7 +160,12 @@ void mergeIncidentCause(IncidentRecord &record, const IncidentRecord &other)
     // A single log line only shows that the node vanished. Its BMC may have reported more.
     const bool isBetter = other.causeIsStated
         || (!record.causeIsStated && (record.cause.isEmpty() || other.causeEvidence.size() > 1));
-    if (other.type != record.type || other.cause.isEmpty() || record.planned || !isBetter)
+    // The node may be fenced again before the incident ends, as when its replacement is tested.
+    constexpr qint64 lossIsLoggedWithin = 90; // seconds
+    const bool isLaterEvent = familyOf(record.type) == IncidentFamily::Membership
+        && !record.cause.isEmpty() && record.from.secsTo(other.from) > lossIsLoggedWithin;
+    if (other.type != record.type || other.cause.isEmpty() || record.planned || !isBetter
+        || isLaterEvent)
         return;
     record.cause = other.cause;
     record.causeEvidence = other.causeEvidence;
