@@ -41,6 +41,8 @@ Message topologyStateOf(const Machine &machine, const ClusterSnapshot &snapshot)
 
 Message topologyStateOf(const GuestView &guest)
 {
+    if (guest.isSuspended)
+        return Message::tr("suspended by DRBD");
     if (guest.state == GuestState::Running)
         return Message::tr("running");
     if (isHalted(guest.state))

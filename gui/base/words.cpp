@@ -82,9 +82,9 @@ QString power(const Core::Observed<Core::BmcState> &view)
                                                 : power(Core::PowerState::Unknown);
 }
 
-QString guest(Core::GuestState state)
+QString guest(const Core::GuestView &view)
 {
-    return Text::tr(Text::guests[size_t(state)]);
+    return view.isSuspended ? Text::tr("suspended") : Text::tr(Text::guests[size_t(view.state)]);
 }
 
 QString linkKind(Core::LinkKind kind)

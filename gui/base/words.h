@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/facts/guests.h"
 #include "core/model/health/health.h"
 
 #include <QDateTime>
@@ -17,7 +18,7 @@ QString member(Core::MemberState state);
 QString power(Core::PowerState state);
 // The power state from a BMC, or its error, in a word or two. The power table has the details.
 QString power(const Core::Observed<Core::BmcState> &view);
-QString guest(Core::GuestState state);
+QString guest(const Core::GuestView &view);
 QString linkKind(Core::LinkKind kind);
 QString machines(const QList<Core::NodeName> &names); // "node1, node2"
 QString observer(const Core::Observer &observer); // "this workstation" or the machine's name

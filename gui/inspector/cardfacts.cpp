@@ -182,13 +182,15 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view,
         return CardText::tr("running twice");
     if (guest.ownerLost || guest.mayRunTwice)
         return CardText::tr("unknown");
+    if (guest.isSuspended)
+        return Words::guest(guest);
     if (guest.service && guest.service->frozen
         && guest.service->state != Core::ServiceState::Failed)
         return CardText::tr("frozen");
     if (guest.service && guest.service->state != Core::ServiceState::Started)
         return Core::word(*guest.service);
     if (guest.state != Core::GuestState::Running)
-        return Words::guest(guest.state);
+        return Words::guest(guest);
     if (const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id)))
         return riskNote(*problem);
     if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
@@ -264,11 +266,11 @@ QString guestPlacementText(const Core::GuestView &guest, const Core::SubjectStat
         return CardText::tr("unknown");
     if (guest.hosts.size() > 1)
         return CardText::tr("running twice: %1").arg(Words::machines(guest.hosts));
-    if (guest.state == Core::GuestState::Running)
+    if (guest.state == Core::GuestState::Running && !guest.isSuspended)
         return CardText::tr("running on %1").arg(guest.hosts.value(0).text());
     if (guest.ownerLost)
         return CardText::tr("unknown: its node is unreachable");
-    return Words::guest(guest.state);
+    return Words::guest(guest);
 }
 
 QString maintenanceStateText(const Core::NodeName &node, const Core::ClusterSnapshot &snapshot)

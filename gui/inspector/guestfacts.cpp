@@ -127,7 +127,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
     const Core::SubjectStates states(view);
     facts.tone = states.toneOfGuest(guest);
     facts.note = guestPlacementText(guest, states);
-    facts.badge = states.isDownWithNode(guest) ? facts.note : Words::guest(guest.state);
+    facts.badge = states.isDownWithNode(guest) ? facts.note : Words::guest(guest);
     if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
         facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());

@@ -11,6 +11,8 @@ Message guestStateText(const GuestView &guest)
 {
     if (guest.isTemplate)
         return Message::tr("template");
+    if (guest.isSuspended)
+        return Message::tr("suspended by DRBD");
     switch (guest.state) {
     case GuestState::Running:
         return Message::tr("running");

@@ -18,7 +18,7 @@ Tone guestTone(const GuestView &guest)
 {
     if (runsTwice(guest))
         return Tone::Bad;
-    if (guest.state == GuestState::Paused || guest.state == GuestState::IoError)
+    if (isHalted(guest.state) || guest.isSuspended)
         return Tone::Bad;
     if (guest.service && guest.service->state == ServiceState::Failed)
         return Tone::Bad;
