@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/incidents/incidentdetails.h"
 
+#include "core/incidents/incidentstore.h"
 #include "core/monitor/clustermonitor.h"
 #include "core/store/recordingfolder.h"
 #include "gui/base/clustersource.h"
@@ -103,7 +104,7 @@ void IncidentDetails::showEvents()
 
 void IncidentDetails::refreshAges(ClusterSource &source)
 {
-    if (!m_incident.until.isValid())
+    if (!m_incident.until.isValid() || m_incident.outages.isEmpty())
         showFigures(source);
 }
 
@@ -117,6 +118,8 @@ void IncidentDetails::showFigures(ClusterSource &source)
     const QDateTime now = source.now();
     m_header->setIncident(m_incident, now);
     m_tiles->setIncident(m_incident, now);
+    if (m_incident.outages.isEmpty() && source.monitor().incidents().awaitsLogs())
+        m_tiles->showOutageAsAwaited();
     m_lanes->setIncident(m_incident, source.monitor().past().lanes.lanes(), now);
 }
 

@@ -47,6 +47,11 @@ void IncidentTiles::setIncident(const Core::IncidentRecord &incident, const QDat
     m_tiles[Failover].value->setText(Core::rendered(Core::failoverTimeText(incident)));
 }
 
+void IncidentTiles::showOutageAsAwaited()
+{
+    m_tiles[Outage].value->setText(tr("Reading the logs…"));
+}
+
 void IncidentTiles::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);

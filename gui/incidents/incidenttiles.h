@@ -23,6 +23,7 @@ class IncidentTiles : public QWidget
 public:
     explicit IncidentTiles(const Theme &theme, QWidget *parent = nullptr);
     void setIncident(const Core::IncidentRecord &incident, const QDateTime &now);
+    void showOutageAsAwaited(); // until the next setIncident()
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

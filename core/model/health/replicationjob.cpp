@@ -218,6 +218,14 @@ ReplicationJob assessReplicationJob(const GuestReplication &job, const ClusterSn
         assessJobState(graded, job, *copy);
         break;
     }
+    if (graded.evidence.isEmpty()) {
+        const NodeName source = replicationSourceOf(job.guest, snapshot);
+        const std::optional<QDateTime> time
+            = replicaTimeOn(job.target, job.guest, source, snapshot);
+        if (time && !source.isEmpty() && !isMachineReachable(machineOf(snapshot, source)))
+            graded.detail = Message::tr("%1 is unreachable, and the replica on %2 is from %3",
+                                        {source.text(), job.target.text(), *time});
+    }
     if (job.disabled) {
         graded.state = ReplicaState::Disabled;
         graded.detail = graded.age
