@@ -9,6 +9,7 @@
 #include "core/model/facts/quorumnode.h"
 #include "core/model/health/forcedquorum.h"
 #include "core/model/health/missedactivation.h"
+#include "core/model/health/nodedeparture.h"
 #include "core/model/prediction/clusterkind.h"
 
 #include <algorithm>

@@ -162,6 +162,18 @@ private slots:
         QVERIFY2(next.contains(u"no usable copy of vm2") == isPulled, qPrintable(next));
     }
 
+    void aRestartThatIsLateIsNoLongerPromised()
+    {
+        const Problems problems
+            = healthWithContext({.now = Sample::at(170)},
+                                withUncleanN1(CablePair::outputsWith(Cable::Connected)))
+                  .problems;
+        const Problem *fencing = firstWith(problems, &Problem::kind, ProblemKind::Fencing);
+        QVERIFY(fencing);
+        QCOMPARE(logText(fencing->nextStep),
+                 u"The restart on n2 is taking longer than predicted"_s);
+    }
+
     void anOldLossOfSshIsNoFailedFence()
     {
         const Problems problems
