@@ -197,6 +197,18 @@ private slots:
         QCOMPARE(record.outages.first().from, at(0));
     }
 
+    void aLaterFenceIsNotTheCauseOfALoss()
+    {
+        IncidentStore store;
+        store.update({nodeFailure("live", 0, 600)});
+        IncidentRecord fence = nodeFailure("logs", 120, 600, IncidentOrigin::Logs);
+        fence.cause = message("An administrator fenced node1.");
+        fence.causeIsStated = true;
+        store.merge({fence});
+        QCOMPARE(store.records().size(), 1);
+        QCOMPARE(store.records().first().cause, nodeFailure("", 0, 0).cause);
+    }
+
     void aLaterReadingOfTheLogsReplacesAnEarlierOne()
     {
         IncidentStore store;

@@ -191,6 +191,11 @@ private slots:
         cluster.show(withVm1Suspended(), 100);
         QVERIFY(
             logText(cluster.monitor.view().health.service.reason).contains(u"Not responding: vm1"));
+        const GuestView *vm1
+            = firstWith(cluster.monitor.view().guests, &GuestView::isSuspended, true);
+        QVERIFY(vm1);
+        QCOMPARE(guestTone(*vm1), Tone::Bad);
+        QCOMPARE(logText(Ctl::guestStateText(*vm1)), u"suspended by DRBD"_s);
         cluster.show(healthy, 100);
         QList<IncidentOutage> outages;
         for (const IncidentRecord &record : cluster.store().records())
@@ -256,4 +261,5 @@ private slots:
 };
 
 BINOME_TEST(TstPacemakerCauses)
+#include "core/ctl/output/guesttext.h"
 #include "tst_pacemakercauses.moc"
