@@ -35,17 +35,18 @@ def seconds(time):
     return datetime.fromisoformat(time.replace("Z", "+00:00")).timestamp()
 
 
-truth = true_outages(Path(sys.argv[1]).read_text().splitlines())
-wrong = 0
-for incident in json.loads(Path(sys.argv[2]).read_text())["incidents"]:
-    for outage in incident["outages"]:
-        if not outage["until"]:
-            continue
-        start, end = seconds(outage["from"]), seconds(outage["until"])
-        lasted = sum(until - since for since, until in truth[outage["guest"]] if since <= end and until >= start)
-        is_estimate = "inferred" in (outage["fromBasis"], outage["untilBasis"])
-        is_wrong = not is_estimate and abs(end - start - lasted) > TOLERANCE
-        wrong += is_wrong
-        print(f"    {'WRONG' if is_wrong else 'estimate' if is_estimate else 'measured'}: {outage['guest']} was down for "
-              f"{lasted:.1f} s, and {end - start:.1f} s is reported in {incident['title']!r} ({outage['from']})")
-sys.exit(wrong > 0)
+if __name__ == "__main__":
+    truth = true_outages(Path(sys.argv[1]).read_text().splitlines())
+    wrong = 0
+    for incident in json.loads(Path(sys.argv[2]).read_text())["incidents"]:
+        for outage in incident["outages"]:
+            if not outage["until"]:
+                continue
+            start, end = seconds(outage["from"]), seconds(outage["until"])
+            lasted = sum(until - since for since, until in truth[outage["guest"]] if since <= end and until >= start)
+            is_estimate = "inferred" in (outage["fromBasis"], outage["untilBasis"])
+            is_wrong = not is_estimate and abs(end - start - lasted) > TOLERANCE
+            wrong += is_wrong
+            print(f"    {'WRONG' if is_wrong else 'estimate' if is_estimate else 'measured'}: {outage['guest']} was down for "
+                  f"{lasted:.1f} s, and {end - start:.1f} s is reported in {incident['title']!r} ({outage['from']})")
+    sys.exit(wrong > 0)

@@ -123,6 +123,10 @@ say "{\"language\": \"en\", \"clusters\": [{\"profile\": \"$world/profile.json\"
     \"targets\": [{\"type\": \"command\", \"command\": [\"$world/note-alert\"]}]}" >"$world/watch.json"
 start_watcher
 wait_for "$patience" like 'n1: connected.*n2: connected|n2: connected.*n1: connected' cat "$world/watcher.log"
+if [ -n "${BINOME_LIVES:-}" ]; then
+    BINOME_DATA=$world/screen "$binomectl" status "$world/profile.json" --watch --lang en >"$world/screens" 2>"$world/screens.log" &
+    screen=$!
+fi
 
 for seed in ${BINOME_LIVES:-1}; do
     # Each episode has at least two events. One fault in three happens during planned work.
@@ -145,8 +149,12 @@ cat "$world/alerts"
 behaviour "the nodes' own awk reads the logs of these faults to their end"
 "$binomectl" incidents "$world/profile.json" --lang en >"$world/last-output" 2>&1
 fails output_matches 'Cannot read the logs'
-# Both checks depend on polls that are on time, which they are not beside other tests.
+# These checks depend on polls that are on time, which they are not beside other tests.
 if [ -n "${BINOME_LIVES:-}" ]; then
+    behaviour "every status was true when it was shown"
+    kill "$screen"
+    wait "$screen" || true
+    python3 -B "$here/screens.py" "$truth/events" "$world/screens"
     behaviour "no incident sends more than three messages"
     awk '++sent[$NF] > 3 { print "too many: " $0; failed = 1 } END { exit failed }' "$world/alerts"
     behaviour "each outage is as long as reported, or is marked as an estimate"
