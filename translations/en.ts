@@ -282,6 +282,7 @@
     </message>
     <message numerus="yes">
         <source>%n guest(s) may be paused</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>
             <numerusform>%n guest may be paused</numerusform>
             <numerusform>%n guests may be paused</numerusform>

@@ -8907,6 +8907,7 @@
     </message>
     <message>
         <source>also affected: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>concerne aussi&#xa0;: %1</translation>
     </message>
     <message>
@@ -9890,6 +9891,7 @@
     </message>
     <message numerus="yes">
         <source>%n guest(s) may be paused</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>
             <numerusform>%n VM peut-être en pause</numerusform>
             <numerusform>%n VM peut-être en pause</numerusform>
@@ -23950,7 +23952,51 @@
     <message>
         <source>%1: unknown BMC certificate %2; compare it with the BMC&apos;s own, then run: binomectl bmc CLUSTER %1 trust %3</source>
         <extracomment>Retired: shown only for stored data.</extracomment>
-        <translation>%1 : certificat de BMC inconnu %2 ; comparez-le à celui du BMC, puis lancez : binomectl bmc CLUSTER %1 trust %3</translation>
+        <translation>%1&#xa0;: certificat de BMC inconnu %2&#xa0;; comparez-le à celui du BMC, puis lancez&#xa0;: binomectl bmc CLUSTER %1 trust %3</translation>
+    </message>
+    <message>
+        <source>suspended by DRBD</source>
+        <translation>suspendu par DRBD</translation>
+    </message>
+    <message>
+        <source>Ended with a guest still down (began %1): %2. Downtime: %3</source>
+        <translation>Terminé avec un invité encore arrêté (début : %1) : %2. Interruption : %3</translation>
+    </message>
+    <message>
+        <source>Bring %1 back, then end its maintenance</source>
+        <translation>Remettez %1 en service, puis terminez sa maintenance</translation>
+    </message>
+    <message>
+        <source>End the maintenance when the work is done</source>
+        <translation>Terminez la maintenance une fois l’intervention finie</translation>
+    </message>
+    <message>
+        <source>The restart on %1 is taking longer than predicted</source>
+        <translation>Le redémarrage sur %1 prend plus de temps que prévu</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, and the replica on %2 is from %3</source>
+        <translation>%1 est injoignable, et la réplique sur %2 date de %3</translation>
+    </message>
+    <message>
+        <source>Ended with a guest down</source>
+        <translation>Terminé, invité arrêté</translation>
+    </message>
+    <message>
+        <source>%1: went down at %2, and the end of its outage was not observed</source>
+        <translation>%1 : arrêté le %2, et la fin de son interruption n’a pas été observée</translation>
+    </message>
+    <message>
+        <source>[%1] Ended with data loss and a guest still down: %2</source>
+        <translation>[%1] Terminé avec perte de données et un invité encore arrêté : %2</translation>
+    </message>
+    <message>
+        <source>[%1] Ended with a guest still down: %2</source>
+        <translation>[%1] Terminé avec un invité encore arrêté : %2</translation>
+    </message>
+    <message>
+        <source>Incident ended</source>
+        <translation>Incident terminé</translation>
     </message>
 </context>
 <context>
@@ -24673,10 +24719,6 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>Login required</source>
         <translation>Connexion requise</translation>
-    </message>
-    <message>
-        <source>Checking…</source>
-        <translation>Vérification…</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 need(s) attention</source>
@@ -28038,6 +28080,10 @@ Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les co
         <source>Down: %1</source>
         <translation>À l’arrêt&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>%1: %2 (ended with a guest still down)</source>
+        <translation>%1 : %2 (terminé avec un invité encore arrêté)</translation>
+    </message>
 </context>
 <context>
     <name>Gui::IncidentDetails</name>
@@ -28143,6 +28189,10 @@ Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les co
     <message>
         <source>Failover time</source>
         <translation>Durée de bascule</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>Lecture des journaux…</translation>
     </message>
 </context>
 <context>
@@ -33662,6 +33712,10 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>quorum server</source>
         <translation>serveur de quorum</translation>
+    </message>
+    <message>
+        <source>suspended</source>
+        <translation>suspendu</translation>
     </message>
 </context>
 </TS>

@@ -151,7 +151,8 @@ private slots:
             "the cut only one side can be kept");
         health.nextFailure.reason = Core::message("oldest proof: 30 s ago; networks and power "
                                                   "supplies are not looked at");
-        banner->show(health);
+        banner->show(
+            {.service = health.service, .data = health.data, .nextFailure = health.nextFailure});
         QCoreApplication::processEvents();
         const QList<VerdictCell *> cells = banner->findChildren<VerdictCell *>();
         QCOMPARE(cells.size(), 3);

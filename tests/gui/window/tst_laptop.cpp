@@ -175,11 +175,11 @@ struct CrowdedWindow {
 
     void showLongVerdicts() const
     {
-        Core::Health health = window->clusters().current()->view.health;
-        for (Core::Verdict *verdict : {&health.service, &health.data, &health.nextFailure})
+        Core::ClusterSummary summary = window->clusters().current()->summary();
+        for (Core::Verdict *verdict : {&summary.service, &summary.data, &summary.nextFailure})
             verdict->headline = Core::message(
                 "No failover if hypervisor-lyon-02 fails: 100 intranet and 101 mail stay down");
-        window->page().banner().show(health);
+        window->page().banner().show(summary);
     }
 
     ActionSheet *openSheet() const
