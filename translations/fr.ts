@@ -23874,10 +23874,6 @@
         <translation>La migration de %1 échoue à répétition</translation>
     </message>
     <message>
-        <source>%1 (also %2)</source>
-        <translation>%1 (ainsi que %2)</translation>
-    </message>
-    <message>
         <source>Copy this file or folder to the other node, or remove it from the guest. A CD image can be ejected</source>
         <translation>Copiez ce fichier ou ce dossier sur l’autre nœud, ou retirez-le de la VM. Une image de CD peut être éjectée</translation>
     </message>
@@ -23960,7 +23956,7 @@
     </message>
     <message>
         <source>Ended with a guest still down (began %1): %2. Downtime: %3</source>
-        <translation>Terminé avec un invité encore arrêté (début : %1) : %2. Interruption : %3</translation>
+        <translation>Terminé avec un invité encore arrêté (début&#xa0;: %1)&#xa0;: %2. Interruption&#xa0;: %3</translation>
     </message>
     <message>
         <source>Bring %1 back, then end its maintenance</source>
@@ -23976,7 +23972,7 @@
     </message>
     <message>
         <source>%1 is unreachable, and the replica on %2 is from %3</source>
-        <translation>%1 est injoignable, et la réplique sur %2 date de %3</translation>
+        <translation>%1 est injoignable, et le réplica sur %2 date de %3</translation>
     </message>
     <message>
         <source>Ended with a guest down</source>
@@ -23984,19 +23980,23 @@
     </message>
     <message>
         <source>%1: went down at %2, and the end of its outage was not observed</source>
-        <translation>%1 : arrêté le %2, et la fin de son interruption n’a pas été observée</translation>
+        <translation>%1&#xa0;: arrêté le %2, et la fin de son interruption n’a pas été observée</translation>
     </message>
     <message>
         <source>[%1] Ended with data loss and a guest still down: %2</source>
-        <translation>[%1] Terminé avec perte de données et un invité encore arrêté : %2</translation>
+        <translation>[%1] Terminé avec perte de données et un invité encore arrêté&#xa0;: %2</translation>
     </message>
     <message>
         <source>[%1] Ended with a guest still down: %2</source>
-        <translation>[%1] Terminé avec un invité encore arrêté : %2</translation>
+        <translation>[%1] Terminé avec un invité encore arrêté&#xa0;: %2</translation>
     </message>
     <message>
         <source>Incident ended</source>
         <translation>Incident terminé</translation>
+    </message>
+    <message>
+        <source>%1 (also affected: %2)</source>
+        <translation>%1 (concerne aussi : %2)</translation>
     </message>
 </context>
 <context>
@@ -28082,7 +28082,7 @@ Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les co
     </message>
     <message>
         <source>%1: %2 (ended with a guest still down)</source>
-        <translation>%1 : %2 (terminé avec un invité encore arrêté)</translation>
+        <translation>%1&#xa0;: %2 (terminé avec un invité encore arrêté)</translation>
     </message>
 </context>
 <context>

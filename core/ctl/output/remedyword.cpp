@@ -13,7 +13,7 @@ QString remedyWord(Remedy remedy)
 {
     using Word = std::pair<Remedy, const char *>;
     // Scripts rely on these words. Any other verb has the word of the audit log.
-    static constexpr std::array released{
+    static constexpr std::array words{
         Word{Remedy::None, ""},
         Word{VerbKind::AckFence, "ack-fence"},
         Word{VerbKind::LowerVotes, "lower-votes"},
@@ -39,8 +39,13 @@ QString remedyWord(Remedy remedy)
         Word{VerbKind::PauseReplication, "pause-replication"},
         Word{VerbKind::DiscardWrites, "discard-writes"},
         Word{VerbKind::ReplaceDisk, "replace-disk"},
+        Word{VerbKind::EnableService, "start-older-copy"},
+        Word{VerbKind::DisableService, "disable-guest"},
+        Word{VerbKind::Secondary, "demote"},
+        Word{VerbKind::Primary, "promote"},
+        Word{VerbKind::TakeOverGuest, "take-over"},
     };
-    const Word *word = firstWith(released, &Word::first, remedy);
+    const Word *word = firstWith(words, &Word::first, remedy);
     return QString::fromLatin1(word ? word->second
                                     : entryOf(remedy.verb.value_or(VerbKind())).word);
 }

@@ -188,7 +188,7 @@ Problems problemsInStatus(const Problems &problems, const ProblemSummary &summar
         for (const Problem &problem : problems) {
             const ProblemRow *row = summary.openRowOf(problem.id());
             if (isListedInVerboseStatus(problem))
-                listed << (row && row->members.size() == 1 ? row->lead() : problem);
+                listed << (row && row->members == Problems{problem} ? row->lead() : problem);
         }
         return listed;
     }

@@ -87,19 +87,25 @@ Verdict verdictOnFirst(const ProblemRefs &problems)
         return verdictOf(first);
     return verdictOnSeveral(
         ProblemRefs{&first} + others,
-        Message::tr("%1 (also %2)",
+        Message::tr("%1 (also affected: %2)",
                     {MessageList{first.title},
                      shortList(namesOf(others, &Problem::subject), subjectsInHeadline - 1)}),
         first.detail());
+}
+
+// A guest whose node is known has an unknown state for a reason of its own.
+bool hasTellingDetail(const Problem *guest)
+{
+    return !guest->cause.isEmpty()
+        || (guest->kind == ProblemKind::GuestUnknown && !guest->node.isEmpty());
 }
 
 Verdict countedGuestsVerdict(const ProblemRefs &guests, const char *headline)
 {
     if (guests.size() == 1)
         return verdictOf(*guests.first());
-    const bool tellsCauses = guests.size() <= detailsInReason
-        && std::ranges::any_of(guests,
-                               [](const Problem *guest) { return !guest->cause.isEmpty(); });
+    const bool tellsCauses
+        = guests.size() <= detailsInReason && std::ranges::any_of(guests, hasTellingDetail);
     return verdictOnSeveral(guests, message(headline, {}, int(guests.size())),
                             tellsCauses ? detailsByName(guests)
                                         : message("%1", {shortList(namesOf(guests))}));

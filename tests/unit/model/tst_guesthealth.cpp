@@ -274,7 +274,8 @@ void TstGuestHealth::unknownQemuStateIsNotHealthy()
     states.value->last().state = GuestState::Running;
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
-    QCOMPARE(rendered(verdict.headline), QStringLiteral("2 guest(s) may be paused"));
+    QCOMPARE(rendered(verdict.headline), QStringLiteral("State of 2 guest(s) unknown"));
+    QVERIFY(rendered(verdict.reason).contains(u"pvestatd on node1 has stopped reporting"));
     states.error->kind = ErrorKind::Timeout; // a single late reply
     QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
 }

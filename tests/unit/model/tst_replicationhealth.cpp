@@ -155,7 +155,7 @@ private slots:
         const ClusterSnapshot apart
             = withDisconnectedMinor(2, half, half, withDisconnectedMinor(1, half, half));
         const Health health = healthOf(apart);
-        QCOMPARE(rendered(health.data.reason), QStringLiteral("also affected: r2"));
+        QVERIFY(rendered(health.data.headline).endsWith(u"(also affected: r2)"));
         QStringList reported;
         for (const Finding &finding : statusFindingsOf(apart)) {
             if (finding.id == QStringLiteral("health.data"))

@@ -98,7 +98,8 @@ private slots:
     {
         const Health health = freshHealth(outputsWith(Cable::Pulled).snapshot());
         QCOMPARE(health.data.state, VerdictState::Warning);
-        QCOMPARE(logText(health.data.headline), u"vm1: link down, current data on n2"_s);
+        QCOMPARE(logText(health.data.headline),
+                 u"vm1: link down, current data on n2 (also affected: vm2)"_s);
         const Problem *second
             = firstWith(health.problems, &Problem::id, u"replication.interrupted:vm2"_s);
         QVERIFY(second);
