@@ -42,6 +42,7 @@ std::optional<PveHaRule> haRuleOf(const PveSection &section, const QList<PveSect
         return std::nullopt;
     if (section.isTrue("disable"))
         return std::nullopt;
+    rule.avoidsNodes = section.type == u"node-affinity" && section.value("affinity") == u"negative";
     rule.strict = section.isTrue(rule.isGroup ? "restricted" : "strict");
     for (const QString &node : section.list("nodes")) // "pve1:2"
         rule.priorities.insert(NodeName(node.section(u':', 0, 0)), node.section(u':', 1).toInt());

@@ -77,6 +77,7 @@ void writeHaRule(JsonWriter &json, const PveHaRule &rule)
                  {"kind", stateKeyword(haRuleWords, rule.kind)},
                  {"group", rule.isGroup},
                  {"strict", rule.strict},
+                 {"avoidsNodes", rule.avoidsNodes},
                  {"nodes", listOfEntries(rule.priorities, writePriority)},
                  {"services", rule.services}});
 }

@@ -97,6 +97,15 @@ struct PveHaRule {
     QMap<NodeName, int> priorities; // for kind Nodes; the highest priority is preferred
     bool strict = false; // for kind Nodes: the services run on no other node
     bool isGroup = false;
+    bool avoidsNodes = false; // for kind Nodes: the rule prefers every node that it does not list
+
+    // Returns nullopt for a node that the rule keeps its services away from.
+    std::optional<int> priorityOf(const NodeName &node) const
+    {
+        if (priorities.contains(node) == avoidsNodes)
+            return std::nullopt;
+        return priorities.value(node);
+    }
     friend bool operator==(const PveHaRule &, const PveHaRule &) = default;
 };
 

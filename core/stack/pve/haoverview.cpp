@@ -157,6 +157,8 @@ Message kindTextOf(const PveHaRule &rule)
         return Message::tr("Keep separate");
     if (rule.kind == PveRuleKind::Together)
         return Message::tr("Keep together");
+    if (rule.avoidsNodes)
+        return rule.strict ? Message::tr("Avoid nodes, strict") : Message::tr("Avoid nodes");
     return rule.strict ? Message::tr("Node affinity, strict") : Message::tr("Node affinity");
 }
 

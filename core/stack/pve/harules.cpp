@@ -25,10 +25,10 @@ const PveHaRule *nodeRuleOf(const ServiceName &service, const PveHaStatus &statu
     });
 }
 
-// A node that the rule does not list has a lower priority than all listed nodes.
+// A node that the rule does not prefer has a lower priority than all the others.
 int priorityIn(const PveHaRule &rule, const NodeName &node)
 {
-    return rule.priorities.value(node, -1);
+    return rule.priorityOf(node).value_or(-1);
 }
 
 bool hasFailbackEnabled(const ServiceName &service, const PveHaStatus &status)
@@ -67,7 +67,7 @@ const PveHaRule *findBanningRule(const ServiceName &service, const NodeName &to,
             return false;
         if (rule.kind == PveRuleKind::Apart)
             return std::ranges::any_of(rule.services, isOnTarget);
-        return rule.kind == PveRuleKind::Nodes && rule.strict && !rule.priorities.contains(to);
+        return rule.kind == PveRuleKind::Nodes && rule.strict && !rule.priorityOf(to);
     });
 }
 

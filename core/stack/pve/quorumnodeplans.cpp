@@ -85,7 +85,9 @@ std::vector<Step> keepOnPairSteps(ActionPlan &plan, const ServiceName &service,
     }
     const PveHaRule pair = pairRuleFor({}, snapshot);
     const PveHaRule *existing = firstWith(status->rules, &PveHaRule::name, pair.name);
-    if (existing && (!existing->strict || existing->priorities != pair.priorities)) {
+    if (existing
+        && (!existing->strict || existing->avoidsNodes
+            || existing->priorities != pair.priorities)) {
         block(
             plan, "service.pairRule",
             Message::tr(

@@ -40,7 +40,13 @@ bool contradictsNodeRules(const PveHaRule &affinity, const PveHaStatus &status)
             continue;
         if (rules.size() > 1 || hasSeveralPriorities(*rules.first()))
             return true;
-        nodes.insert(rules.first()->priorities);
+        const PveHaRule &rule = *rules.first();
+        if (!rule.avoidsNodes)
+            nodes.insert(rule.priorities);
+        for (const PveLrm &lrm : status.lrms) {
+            if (rule.priorityOf(lrm.node))
+                nodes.insert(lrm.node, 0);
+        }
         ++restricted;
     }
     return affinity.kind == PveRuleKind::Apart && nodes.size() < restricted;
@@ -73,17 +79,20 @@ QString restrictRuleCommand(const PveHaRule &rule, const ClusterSnapshot &snapsh
 {
     PveHaRule restricted = pairRuleFor({}, snapshot);
     const bool listsBoth = std::ranges::all_of(nodesOf(snapshot), [&rule](const NodeName &node) {
-        return rule.priorities.contains(node);
+        return rule.priorityOf(node).has_value();
     });
     for (const NodeName &node : nodesOf(snapshot))
         restricted.priorities[node]
-            = listsBoth ? rule.priorities.value(node) : int(rule.priorities.contains(node));
+            = listsBoth ? rule.priorities.value(node) : int(rule.priorityOf(node).has_value());
     const QString nodes = nodeListOf(restricted);
     if (rule.isGroup)
         return haManagerLine(
             {u"groupset"_s, rule.name, u"--nodes"_s, nodes, u"--restricted"_s, u"1"_s});
-    return haManagerLine({u"rules"_s, u"set"_s, u"node-affinity"_s, rule.name, u"--nodes"_s, nodes,
-                          u"--strict"_s, u"1"_s});
+    QStringList arguments{u"rules"_s,   u"set"_s, u"node-affinity"_s, rule.name,
+                          u"--nodes"_s, nodes,    u"--strict"_s,      u"1"_s};
+    if (rule.avoidsNodes)
+        arguments << u"--affinity"_s << u"positive"_s;
+    return haManagerLine(arguments);
 }
 
 QStringList joinPairGroupCommands(const PveHaRule &pair, const PveHaStatus &status)
@@ -153,7 +162,7 @@ bool mayUseQuorumNode(const ServiceName &service, const PveHaStatus &status,
 {
     const ConfiguredNode *third = quorumNodeOf(snapshot);
     return third && std::ranges::none_of(nodeRulesOf(service, status), [&](const PveHaRule *rule) {
-               return rule->strict && !rule->priorities.contains(third->name)
+               return rule->strict && !rule->priorityOf(third->name)
                    && !isDroppedByManager(*rule, status);
            });
 }
