@@ -77,6 +77,19 @@ QByteArrayView bridgeOf(const KeyValue &pair)
     return {};
 }
 
+// "name=eth0,bridge=vmbr0,ip=192.0.2.3/24". Only a static address has a prefix length.
+void takeAddresses(GuestSettings &guest, const KeyValue &pair)
+{
+    if (!isNumberedKey({"net", "ipconfig"}, pair.key))
+        return;
+    for (Cursor cursor(pair.value); !cursor.rest().isEmpty(); cursor.skip(',')) {
+        Cursor option(cursor.until(','));
+        if ((option.skip("ip=") || option.skip("ip6=")) && option.rest().contains('/')
+            && guest.addresses.size() < maximumRows)
+            guest.addresses << truncatedWord(option.until('/'));
+    }
+}
+
 // "2048", or "current=2048" since Proxmox VE 8.1.
 std::optional<qint64> memoryMibOf(QByteArrayView value)
 {
@@ -104,6 +117,7 @@ bool isDrive(QByteArrayView key)
 
 void takeSetting(GuestSettings &guest, const KeyValue &pair, int line)
 {
+    takeAddresses(guest, pair);
     if (pair.key == QByteArrayView("memory")) {
         const std::optional<qint64> mib = memoryMibOf(pair.value);
         if (!mib || *mib <= 0 || *mib >= (1LL << 40))

@@ -148,18 +148,29 @@ GuestStartup withPendingLines(int guest, const GuestFileSections &file)
     return {merged.disks, merged.settings.value(guest)};
 }
 
+// An iSCSI portal may have a port: "192.0.2.1:3260" or "[2001:db8::1]:3260".
+QString serverOf(const PveSection &section)
+{
+    const QString server = section.value("server");
+    const QString host = server.isEmpty() ? section.value("portal") : server;
+    if (host.startsWith(u'['))
+        return host.sliced(1).section(u']', 0, 0);
+    return host.count(u':') == 1 ? host.section(u':', 0, 0) : host;
+}
+
 Storage storageInSection(const PveSection &section)
 {
-    return {
-        .id = section.name,
-        .type = section.type,
-        .volumeGroup = section.value("vgname"),
-        .shared = section.isTrue("shared"),
-        .nodes = section.nodes(),
-        .disabled = section.isTrue("disable"),
-        .dataset = section.type == u"zfspool" ? section.value("pool") : QString(),
-        .contents = section.value("content").replace(u' ', u',').split(u',', Qt::SkipEmptyParts),
-        .controllers = section.value("controller").remove(u' ').split(u',', Qt::SkipEmptyParts)};
+    return {.id = section.name,
+            .type = section.type,
+            .volumeGroup = section.value("vgname"),
+            .shared = section.isTrue("shared"),
+            .nodes = section.nodes(),
+            .disabled = section.isTrue("disable"),
+            .dataset = section.type == u"zfspool" ? section.value("pool") : QString(),
+            .contents
+            = section.value("content").replace(u' ', u',').split(u',', Qt::SkipEmptyParts),
+            .controllers = section.value("controller").remove(u' ').split(u',', Qt::SkipEmptyParts),
+            .server = serverOf(section)};
 }
 
 void takeReplicationJobs(GuestStorage &found, const QList<PveSection> &sections)

@@ -25,6 +25,7 @@ struct Storage {
     QString dataset = {}; // "zfspool" only: "rpool/data"
     QStringList contents = {}; // "images", "rootdir"; empty if not reported
     QStringList controllers = {}; // "drbd" only: the addresses of the LINSTOR controllers
+    QString server = {}; // the host that serves it over the network, if any
     friend bool operator==(const Storage &, const Storage &) = default;
 };
 // Whether the storage is marked as shared or has a type that is always shared. This is the rule
@@ -68,6 +69,7 @@ struct GuestSettings {
     QStringList mappedDevices = {}; // those of `devices` that use a cluster-wide mapping
     VmName name = {}; // for a container, its host name
     bool isTemplate = false;
+    QStringList addresses = {}; // the static ones, of a container or from cloud-init
     friend bool operator==(const GuestSettings &, const GuestSettings &) = default;
 };
 // A job of Proxmox VE's storage replication: the guest's volumes are copied to `target` on a

@@ -32,6 +32,20 @@ void predictFenceByIsolatedNode(Prediction &prediction, const NodeName &isolated
                         QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));
     appendGuestOutcomes(prediction, {});
 }
+
+// A quorum server within the cluster is lost with its node. It cannot restart without quorum.
+Consequence quorumEntryOfSurvivor(const NodeName &survivor, LostParts loss,
+                                  const ClusterSnapshot &snapshot)
+{
+    const std::optional<ServiceHost> host = hostOfQuorumServer(snapshot);
+    const bool losesServer = host && loss.nodes.contains(host->node);
+    loss.disk = loss.disk || losesServer;
+    Consequence entry = quorumEntryAfterLoss(survivor, loss, snapshot);
+    if (losesServer && entry.state == VerdictState::Warning)
+        entry.text = Message::tr("the quorum server is %1, so %2",
+                                 {MessageList{host->text()}, MessageList{entry.text}});
+    return entry;
+}
 } // namespace
 
 Consequence quorumEntryAfterLoss(const NodeName &observer, const LostParts &loss,
@@ -151,7 +165,7 @@ SurvivorChecks NodeLoss::checkSurvivor(const LostParts &loss, const NodeName &su
             || m_kind.recovery(guest, survivingNode, m_snapshot).fate != Fate::Restarts;
     });
     SurvivorChecks checks{
-        .quorum = quorumEntryAfterLoss(survivingNode, loss, m_snapshot),
+        .quorum = quorumEntryOfSurvivor(survivingNode, loss, m_snapshot),
         .haManager = m_kind.haManager(survivingNode, m_snapshot),
         .fencing = m_kind.fencing(lost, loss.bmcs.contains(lost), survivingNode, m_snapshot),
         .memory = m_kind.memory(moving, survivingNode, m_takeover, m_snapshot),
@@ -278,6 +292,10 @@ void NodeLoss::predictFailover(Prediction &prediction, const SurvivorChecks &che
         if (const auto noDisk
             = fate.fate == Fate::GoesOn ? m_takeover.effectOfPeerLossOn(guest) : std::nullopt)
             copyGuestOutcome(fate, *noDisk);
+        if (const auto unserved = fate.fate == Fate::GoesOn
+                ? m_takeover.effectOfServerLossOn(guest, checks.fencing.node)
+                : std::nullopt)
+            copyGuestOutcome(fate, *unserved);
         if (stalled || fate.fate != Fate::GoesOn)
             return;
         if (const std::optional<GuestFate> effect

@@ -3,6 +3,7 @@
 #include "core/model/prediction/restartcheck.h"
 
 #include "core/model/health/verdicts.h"
+#include "core/model/prediction/takeover.h"
 
 namespace Core
 {
@@ -67,7 +68,10 @@ GuestFate predictRestart(const GuestRestart &restart, const SurvivorChecks &surv
     GuestFate placement = kind.recovery(restart.guest, restart.to, restart.snapshot);
     if (placement.fate == Fate::Restarts)
         placement.why = Message::tr("the placement rules allow %1", {restart.to.text()});
-    const GuestFate storage = kind.storage(restart);
+    GuestFate storage = kind.storage(restart);
+    if (const std::optional<GuestFate> unserved = restart.takeover.effectOfServerLossOn(
+            restart.guest, peerOf(restart.snapshot, restart.to)))
+        storage = worseOutcome(storage, *unserved);
     const GuestFate network = kind.network(restart);
 
     GuestFate fate = placement;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/health/health.h"
+#include "core/model/prediction/servicehost.h"
 
 #include <QHash>
 
@@ -26,6 +27,9 @@ public:
     GuestFate checkStartOn(const NodeName &to, const GuestView &guest) const;
     // Set if the guest stays on its node, but loses its disks with the other node or the link.
     std::optional<GuestFate> effectOfPeerLossOn(const GuestView &guest) const;
+    // Set if that node, or one of its guests, serves a disk of this guest over the network.
+    std::optional<GuestFate> effectOfServerLossOn(const GuestView &guest,
+                                                  const NodeName &lost) const;
     // Whether the node has enough memory for all these guests at once.
     Consequence checkMemoryFor(const QList<GuestView> &guests, const NodeName &to) const;
     // The first resource for which `lost` has data that `to` lacks, whether or not a guest uses it.
@@ -57,6 +61,7 @@ private:
     QHash<QString, qsizetype> m_groups;
     QHash<QString, EvidenceRef> m_groupEvidence;
     QHash<QString, Storage> m_storages;
+    QHash<QString, ServiceHost> m_storageHosts; // by storage; only those within the cluster
     QHash<int, QList<GuestDisk>> m_disks;
 };
 } // namespace Core

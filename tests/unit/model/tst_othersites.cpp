@@ -52,6 +52,63 @@ private slots:
             QVERIFY(findFailbackRule(guest, pve1, pve2, avoiding));
         }
     }
+
+    void aQuorumServerWithinTheClusterFailsWithItsNode_data()
+    {
+        QTest::addColumn<QString>("host");
+        QTest::addColumn<bool>("isOnPve1");
+        QTest::newRow("elsewhere") << "10.77.0.99" << false;
+        QTest::newRow("a link of the node") << "10.77.0.11" << true;
+        QTest::newRow("the name of the node") << "pve1.example.org" << true;
+        QTest::newRow("a guest of the node") << "10.77.0.50" << true;
+    }
+
+    void aQuorumServerWithinTheClusterFailsWithItsNode()
+    {
+        QFETCH(const QString, host);
+        QFETCH(const bool, isOnPve1);
+        PvePair pair;
+        pair.storage
+            += "nodes/pve1/qemu-server/100.conf:ipconfig0: gw=10.77.0.99,ip=10.77.0.50/24\n";
+        ClusterSnapshot snapshot = pair.snapshot();
+        QVERIFY(snapshot.configuration && snapshot.configuration->quorumServer);
+        snapshot.configuration.value().quorumServer.value().host = host;
+        QCOMPARE(fateOf(100, powerLossOf(pve1, snapshot)), isOnPve1 ? "stays-down" : "restarts");
+        QCOMPARE(fateOf(101, powerLossOf(pve2, snapshot)), "restarts");
+    }
+
+    void aStorageWithinTheClusterFailsWithItsNode_data()
+    {
+        QTest::addColumn<QByteArray>("server");
+        QTest::addColumn<QByteArray>("ofOwnGuest");
+        QTest::addColumn<QByteArray>("ofOtherGuest");
+        QTest::newRow("elsewhere") << "server 10.77.0.99"_ba
+                                   << "restarts"_ba
+                                   << "goes-on"_ba;
+        QTest::newRow("NFS") << "server 10.77.0.11"_ba
+                             << "stays-down"_ba
+                             << "stays-down"_ba;
+        QTest::newRow("iSCSI") << "portal 10.77.0.11:3260"_ba
+                               << "stays-down"_ba
+                               << "stays-down"_ba;
+        QTest::newRow("a guest under HA") << "server 10.77.0.50"_ba
+                                          << "unknown"_ba
+                                          << "unknown"_ba;
+    }
+
+    void aStorageWithinTheClusterFailsWithItsNode()
+    {
+        QFETCH(const QByteArray, server);
+        QFETCH(const QByteArray, ofOwnGuest);
+        QFETCH(const QByteArray, ofOtherGuest);
+        PvePair pair;
+        pair.storage.replace("nfs: shared\n", "nfs: shared\nstorage.cfg:\t" + server + '\n');
+        pair.storage += "nodes/pve1/qemu-server/100.conf:ipconfig0: ip=10.77.0.50/24\n";
+        const Prediction loss = powerLossOf(pve1, pair.snapshot());
+        QCOMPARE(fateOf(100, loss), ofOwnGuest);
+        QCOMPARE(fateOf(101, loss), ofOtherGuest);
+        QCOMPARE(fateOf(101, powerLossOf(pve2, pair.snapshot())), "restarts");
+    }
 };
 
 BINOME_TEST(TstOtherSites)
