@@ -191,7 +191,8 @@ Problems lostQuorumProblems(const ClusterSnapshot &snapshot, const QDateTime &no
 {
     Problems problems;
     for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
-        if (!node.reported.quorate && !isRejoining(node.machine, snapshot))
+        if (!node.reported.quorate && !isRejoining(node.machine, snapshot)
+            && !kindOf(snapshot).ignoresQuorum(node.machine.name, snapshot))
             problems << lostQuorumProblem(node, snapshot, now);
     }
     return problems;

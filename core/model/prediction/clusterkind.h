@@ -111,6 +111,8 @@ public:
     {
         return std::nullopt;
     }
+    // Whether the node fences and starts guests without quorum as it does with it.
+    virtual bool ignoresQuorum(const NodeName &, const ClusterSnapshot &) const { return false; }
     // Whether a node that loses quorum stops the guest.
     virtual bool stopsWithoutQuorum(const GuestView &, const ClusterSnapshot &) const
     {

@@ -61,6 +61,13 @@ Consequence quorumEntryAfterLoss(const NodeName &observer, const LostParts &loss
             VerdictState::Unknown, "rule 2",
             QT_TRANSLATE_NOOP("Core", "cannot determine how many votes %1 would have left"),
             {observer.text()}, evidence);
+    if ((votes->left < votes->needed || !machine.quorum.value->quorate)
+        && kindOf(snapshot).ignoresQuorum(observer, snapshot))
+        return timelineEntry(
+            VerdictState::Ok, "rule 1",
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 continues without quorum, because no-quorum-policy is “ignore”"),
+            {observer.text()}, evidence);
     // With wait_for_all, a node can have enough votes and still no quorum.
     if (!machine.quorum.value->quorate && votes->left >= votes->needed) {
         Consequence waiting = timelineEntry(

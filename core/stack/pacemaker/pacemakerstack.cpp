@@ -85,6 +85,11 @@ public:
     PacemakerStack();
     std::optional<FailoverTimes> times(const NodeName &lost,
                                        const ClusterSnapshot &snapshot) const override;
+    bool ignoresQuorum(const NodeName &node, const ClusterSnapshot &snapshot) const override
+    {
+        const PacemakerStatus *status = pacemakerStatusOn(node, snapshot);
+        return status && status->options.withoutQuorum == u"ignore";
+    }
     bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
     bool awaitsFencing(const NodeName &victim, const NodeName &by,
                        const ClusterSnapshot &snapshot) const override;

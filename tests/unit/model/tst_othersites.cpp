@@ -109,6 +109,23 @@ private slots:
         QCOMPARE(fateOf(101, loss), ofOtherGuest);
         QCOMPARE(fateOf(101, powerLossOf(pve2, pair.snapshot())), "restarts");
     }
+
+    void theQuorumPolicyDecidesWhetherALoneNodeTakesOver()
+    {
+        for (const QString &policy : {u"stop"_s, u"freeze"_s, u"ignore"_s}) {
+            ClusterSnapshot snapshot
+                = CablePair::outputsWith(CablePair::Cable::Connected).snapshot();
+            for (Machine &node : snapshot.machines) {
+                node.pacemaker.value.value().options.withoutQuorum = policy;
+                QuorumState &votes = node.quorum.value.value();
+                votes.quorum = votes.totalVotes;
+            }
+            const Prediction loss = powerLossOf(PacemakerPair::n1, snapshot);
+            QVERIFY(!loss.timeline.isEmpty());
+            QCOMPARE(!firstWith(loss.timeline, &Consequence::turn, Turn::LosesQuorum),
+                     policy == u"ignore");
+        }
+    }
 };
 
 BINOME_TEST(TstOtherSites)
