@@ -60,6 +60,9 @@ Message stepsForRequirement(const Requirement &unmet)
 
 Message stepsToSurvive(const Prediction &prediction)
 {
+    if (prediction.skipsFencing)
+        return Message::tr(
+            "Configure and test a fence device for each node, then set stonith-enabled to true");
     if (const QList<RequirementKind> unmet = unmetClusterRequirements(prediction); !unmet.isEmpty())
         return stepsToMeet(unmet.first());
     for (const GuestFate &guest : prediction.guests) {

@@ -51,14 +51,25 @@ constexpr std::array sharedCauses{
 constexpr SharedCause noQuorumServer{"quorum-server"_L1,
                                      QT_TRANSLATE_NOOP("Core", "No quorum server")};
 
+constexpr SharedCause noFencing{"no-fencing"_L1,
+                                QT_TRANSLATE_NOOP("Core", "Resources restart without fencing")};
+
+// What the whole cluster lacks, which several problems may then report.
+struct ClusterGaps {
+    bool quorumServer = false;
+    bool fencing = false;
+};
+
 bool isVoteWarning(const Problem &problem)
 {
     return problem.title == Message::tr("two nodes without a quorum server");
 }
 
-const SharedCause *sharedCauseOf(const Problem &problem, bool lacksQuorumServer)
+const SharedCause *sharedCauseOf(const Problem &problem, ClusterGaps lacks)
 {
-    if (lacksQuorumServer
+    if (lacks.fencing && problem.unmet.contains(RequirementKind::Fencing))
+        return &noFencing;
+    if (lacks.quorumServer
         && (isVoteWarning(problem) || problem.unmet.contains(RequirementKind::Quorum)))
         return &noQuorumServer;
     return firstOf(sharedCauses, [id = problem.id()](const SharedCause &cause) {
@@ -140,14 +151,16 @@ bool ProblemRow::needsAttention() const
 
 QList<ProblemRow> problemRowsOf(const Problems &problems)
 {
-    const bool lacksQuorumServer = std::ranges::any_of(problems, isVoteWarning);
+    const ClusterGaps lacks{
+        .quorumServer = std::ranges::any_of(problems, isVoteWarning),
+        .fencing = firstWith(problems, &Problem::kind, ProblemKind::FencingDisabled) != nullptr};
     QList<ProblemRow> rows;
     QHash<std::pair<QString, bool>, qsizetype> rowByKey;
     QHash<QString, qsizetype> rowByProblem;
     for (const Problem &problem : problems) {
         if (!problem.explainedBy.isEmpty() && !problem.acceptance)
             continue;
-        const SharedCause *cause = sharedCauseOf(problem, lacksQuorumServer);
+        const SharedCause *cause = sharedCauseOf(problem, lacks);
         const std::pair key(rowKeyOf(problem, cause), problem.acceptance.has_value());
         const qsizetype index = *rowByKey.insert(key, rowByKey.value(key, rows.size()));
         if (index == rows.size())

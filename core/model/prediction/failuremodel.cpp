@@ -140,7 +140,7 @@ void FailureModel::predictWithBothNodes(Prediction &prediction, const LostParts 
 void FailureModel::predictClusterLinkLoss(Prediction &prediction) const
 {
     if (bothKeepQuorumDisk(m_snapshot)) {
-        predictMutualFencing(prediction);
+        predictMutualFencing(prediction, m_snapshot);
         if (const NodeName winner = m_kind.fenceRaceWinner(m_snapshot); !winner.isEmpty())
             prediction.timeline.last() = fenceRaceWinnerEntry(winner);
         prediction.timeline << fenceLoopEntry();
@@ -228,6 +228,6 @@ void FailureModel::predictWithoutDisk(Prediction &prediction, bool apart) const
                               "the quorum server is the HA master, so HA pauses for about 2 "
                               "minutes until a node replaces it"));
     if (apart && quorate.size() > 1)
-        predictMutualFencing(prediction);
+        predictMutualFencing(prediction, m_snapshot);
 }
 } // namespace Core

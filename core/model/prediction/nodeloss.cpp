@@ -119,9 +119,19 @@ Consequence fenceLoopEntry()
 }
 
 // Both nodes have quorum and can reach each other's BMC, so either may win.
-void predictMutualFencing(Prediction &prediction)
+void predictMutualFencing(Prediction &prediction, const ClusterSnapshot &snapshot)
 {
     prediction.designRisk = true;
+    if (std::ranges::any_of(nodesOf(snapshot), [&snapshot](const NodeName &node) {
+            return !kindOf(snapshot).requiresFencing(node, snapshot);
+        })) {
+        const char *const runsTwice
+            = QT_TRANSLATE_NOOP("Core", "without fencing, both nodes run all the resources");
+        prediction.timeline << timelineEntry(VerdictState::Warning, "rule 20", runsTwice);
+        for (GuestFate &fate : prediction.guests)
+            setGuestOutcome(fate, Fate::Unknown, "rule 20", runsTwice);
+        return;
+    }
     prediction.timeline << timelineEntry(
         VerdictState::Warning, "rule 20",
         QT_TRANSLATE_NOOP(
@@ -238,8 +248,8 @@ void NodeLoss::predictWithoutSurvivor(Prediction &prediction, const LostParts &l
 void NodeLoss::predictFenceRace(Prediction &prediction, const LostParts &loss) const
 {
     const NodeName winner = m_kind.fenceRaceWinner(m_snapshot);
-    if (winner.isEmpty()) {
-        predictMutualFencing(prediction);
+    if (winner.isEmpty() || !m_kind.requiresFencing(winner, m_snapshot)) {
+        predictMutualFencing(prediction, m_snapshot);
         appendGuestOutcomes(prediction, {});
         return;
     }
@@ -294,6 +304,7 @@ void NodeLoss::predictFailover(Prediction &prediction, const SurvivorChecks &che
     const auto restarts = [](const GuestFate &guest) { return !guest.to.isEmpty(); };
     if (std::ranges::any_of(prediction.guests, restarts))
         prediction.timeline << checks.memory;
+    prediction.skipsFencing = !checks.requiresFencing;
     const bool stalled = checks.requiresFencing && checks.fencing.state == VerdictState::Warning;
     setGuestOutcomes(prediction, [&](const GuestView &guest, GuestFate &fate) {
         if (const auto noDisk

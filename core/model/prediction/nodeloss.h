@@ -23,7 +23,7 @@ struct LostParts {
 Consequence quorumEntryAfterLoss(const NodeName &observer, const LostParts &loss,
                                  const ClusterSnapshot &snapshot);
 // Both nodes keep quorum, and nothing decides which one survives.
-void predictMutualFencing(Prediction &prediction);
+void predictMutualFencing(Prediction &prediction, const ClusterSnapshot &snapshot);
 Consequence fenceRaceWinnerEntry(const NodeName &winner);
 Consequence fenceLoopEntry();
 

@@ -104,6 +104,8 @@ Message notSurvivedText(const Prediction &prediction)
             "Unsafe failover if %2 fails: %1",
             {MessageList{outcomeSummary(prediction)}, MessageList{nameOf(prediction)}});
     }
+    if (prediction.skipsFencing && !firstWith(prediction.guests, &GuestFate::fate, Fate::StaysDown))
+        return Message::tr("Resources restart without fencing");
     const Failure failure = prediction.failures.value(0);
     const bool alone = prediction.shared.isEmpty();
     const Message headline = alone ? formatOutcomeText(failure, &FailureTexts::notSurvivedText)

@@ -99,6 +99,7 @@ struct Prediction {
     // The outage is caused by the design of the cluster, not by a fault.
     bool designRisk = false;
     bool accepted = false; // the user has accepted this design risk
+    bool skipsFencing = false; // the guests restart, although their node is not fenced
     friend bool operator==(const Prediction &, const Prediction &) = default;
 };
 Message sentenceOf(const Prediction &prediction); // describes the failure

@@ -126,6 +126,24 @@ private slots:
                      policy == u"ignore");
         }
     }
+
+    void aClusterWithoutFencingHasOneRowThatSaysSo()
+    {
+        ClusterSnapshot snapshot = PacemakerPair::Outputs().snapshot();
+        for (Machine &node : snapshot.machines)
+            node.pacemaker.value.value().options.fencing = false;
+        const Health health = PacemakerPair::freshHealth(snapshot);
+        QCOMPARE(health.nextFailure.state, VerdictState::Warning);
+        QCOMPARE(logText(health.nextFailure.headline), u"Resources restart without fencing"_s);
+        const ProblemSummary summary = problemSummaryOf(health.problems);
+        const auto isAboutFencing = [](const ProblemRow &row) {
+            return row.needsAttention()
+                && logText(row.title).contains(u"fencing", Qt::CaseInsensitive);
+        };
+        QCOMPARE(std::ranges::count_if(summary.open, isAboutFencing), 1);
+        for (const Prediction &risk : health.designRisks)
+            QVERIFY(!logText(outcomeSummary(risk)).contains(u"fence each other"));
+    }
 };
 
 BINOME_TEST(TstOtherSites)
