@@ -23996,7 +23996,47 @@
     </message>
     <message>
         <source>%1 (also affected: %2)</source>
-        <translation>%1 (concerne aussi : %2)</translation>
+        <translation>%1 (concerne aussi&#xa0;: %2)</translation>
+    </message>
+    <message>
+        <source>Resources restart without fencing</source>
+        <translation>Les ressources redémarrent sans fencing</translation>
+    </message>
+    <message>
+        <source>the quorum server is %1, so %2</source>
+        <translation>le serveur de quorum est %1, donc %2</translation>
+    </message>
+    <message>
+        <source>%1 continues without quorum, because no-quorum-policy is “ignore”</source>
+        <translation>%1 continue sans quorum, car no-quorum-policy vaut « ignore »</translation>
+    </message>
+    <message>
+        <source>without fencing, both nodes run all the resources</source>
+        <translation>sans fencing, les deux nœuds exécutent toutes les ressources</translation>
+    </message>
+    <message>
+        <source>guest %1 on %2</source>
+        <translation>l’invité %1 sur %2</translation>
+    </message>
+    <message>
+        <source>storage %1 is served by %2, and its own failover is not checked</source>
+        <translation>le stockage %1 est fourni par %2, et sa propre bascule n’est pas vérifiée</translation>
+    </message>
+    <message>
+        <source>storage %1 is served by %2, and is lost with that node</source>
+        <translation>le stockage %1 est fourni par %2, et disparaît avec ce nœud</translation>
+    </message>
+    <message>
+        <source>Move its disks to a storage that depends on neither node, or to a replicated one</source>
+        <translation>Déplacez ses disques vers un stockage qui ne dépend d’aucun des nœuds, ou vers un stockage répliqué</translation>
+    </message>
+    <message>
+        <source>Avoid nodes, strict</source>
+        <translation>Éviter des nœuds, stricte</translation>
+    </message>
+    <message>
+        <source>Avoid nodes</source>
+        <translation>Éviter des nœuds</translation>
     </message>
 </context>
 <context>

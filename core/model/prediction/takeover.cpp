@@ -70,6 +70,22 @@ void worsenOutcome(GuestFate &fate, const std::optional<GuestFate> &obstacle)
     worsenOutcome(fate, obstacle->fate, "rule 20", obstacle->why.source, obstacle->why.args);
 }
 
+bool isDisklessResource(int guest, const ClusterSnapshot &snapshot)
+{
+    static const QStringList agents
+        = QStringLiteral("IPaddr IPaddr2 IPv6addr IPsrcaddr Route SendArp MailTo portblock")
+              .split(u' ');
+    const PacemakerConfig *config = pacemakerConfigOf(snapshot);
+    if (!config)
+        return false;
+    for (auto resource = config->resources.cbegin(); resource != config->resources.cend();
+         ++resource) {
+        if (agents.contains(resource->agent) && idFromGuestName(resource.key()) == guest)
+            return true;
+    }
+    return false;
+}
+
 bool mayUseResource(const GuestView &guest, const ReplicationView &copy,
                     const ClusterSnapshot &snapshot)
 {
@@ -138,6 +154,8 @@ const ReplicationView *Takeover::resourceOfDisk(const GuestDisk &disk) const
 
 std::optional<QList<ResourceName>> Takeover::resourcesOf(int guest) const
 {
+    if (isDisklessResource(guest, m_snapshot))
+        return QList<ResourceName>();
     if (!m_files || !m_files->settings.contains(guest))
         return std::nullopt;
     QList<ResourceName> found;

@@ -144,7 +144,18 @@ private slots:
         for (const Prediction &risk : health.designRisks)
             QVERIFY(!logText(outcomeSummary(risk)).contains(u"fence each other"));
     }
+
+    void anAddressUsesNoDrbdResource()
+    {
+        ClusterSnapshot snapshot = CablePair::outputsWith(CablePair::Cable::Connected).snapshot();
+        for (Machine &node : snapshot.machines)
+            node.pacemakerConfig.value.value().resources[u"vip"_s].agent = u"IPaddr2"_s;
+        const Takeover takeover(snapshot, replicationOf(snapshot));
+        QVERIFY(takeover.resourcesOf(idFromGuestName(u"vip"_s)) == QList<ResourceName>());
+        QVERIFY(takeover.resourcesOf(idFromGuestName(u"vm1"_s)) != QList<ResourceName>());
+    }
 };
 
 BINOME_TEST(TstOtherSites)
+#include "core/model/prediction/takeover.h"
 #include "tst_othersites.moc"
