@@ -21778,10 +21778,6 @@
         <translation>Repérez le disque en panne dans /proc/mdstat, remplacez-le, puis ajoutez le nouveau avec «&#xa0;mdadm --add&#xa0;»</translation>
     </message>
     <message>
-        <source>Add a quorum server, or restore its vote</source>
-        <translation>Ajoutez un serveur de quorum ou rétablissez sa voix</translation>
-    </message>
-    <message>
         <source>Repair the fencing, then test it from the other node</source>
         <translation>Réparez le fencing, puis testez-le depuis l’autre nœud</translation>
     </message>
@@ -24008,7 +24004,7 @@
     </message>
     <message>
         <source>%1 continues without quorum, because no-quorum-policy is “ignore”</source>
-        <translation>%1 continue sans quorum, car no-quorum-policy vaut « ignore »</translation>
+        <translation>%1 continue sans quorum, car no-quorum-policy vaut «&#xa0;ignore&#xa0;»</translation>
     </message>
     <message>
         <source>without fencing, both nodes run all the resources</source>
@@ -24037,6 +24033,18 @@
     <message>
         <source>Avoid nodes</source>
         <translation>Éviter des nœuds</translation>
+    </message>
+    <message>
+        <source>They restart only once the HA services run on %1. Start those, or wait for the end of its boot</source>
+        <translation>Ils ne redémarrent que lorsque les services HA tournent sur %1. Lancez ces services, ou attendez la fin de son démarrage</translation>
+    </message>
+    <message>
+        <source>Wait for the fencing, and start no guest by hand meanwhile</source>
+        <translation>Attendez la fin du fencing, et ne démarrez aucun invité à la main d’ici là</translation>
+    </message>
+    <message>
+        <source>Add a quorum server outside the two nodes, or restore its vote</source>
+        <translation>Ajoutez un serveur de quorum extérieur aux deux nœuds, ou rétablissez son vote</translation>
     </message>
 </context>
 <context>

@@ -243,7 +243,11 @@ std::optional<Problem> NodeAssessment::watchdogWaitProblem() const
                       "Core", "%1 unreachable; %n guest(s) down (%2) until its watchdog expires"),
                   {m_node.name.text(), down.names}, down.count);
     const std::optional<FailoverTimes> times = kindOf(m_snapshot).times(m_node.name, m_snapshot);
-    if (times && canRestart)
+    if (!canRestart)
+        problem.nextStep = Message::tr("They restart only once the HA services run on %1. Start "
+                                       "those, or wait for the end of its boot",
+                                       {m_peer.name.text()});
+    else if (times)
         problem.nextStep = expectedRestartText(times->noticed.most + times->fenced.most);
     return withOutage(problem, down);
 }

@@ -58,6 +58,9 @@ constexpr std::array manualFixes{
     ManualFix{
         ProblemKind::NoHaGuest,
         QT_TRANSLATE_NOOP("Core", "Put the guests that must survive a node failure under HA")},
+    ManualFix{
+        ProblemKind::Fencing,
+        QT_TRANSLATE_NOOP("Core", "Wait for the fencing, and start no guest by hand meanwhile")},
     ManualFix{ProblemKind::LinkDown,
               QT_TRANSLATE_NOOP(
                   "Core",
@@ -224,7 +227,7 @@ Message stepsToMeet(RequirementKind requirement)
 {
     switch (requirement) {
     case RequirementKind::Quorum:
-        return Message::tr("Add a quorum server, or restore its vote");
+        return Message::tr("Add a quorum server outside the two nodes, or restore its vote");
     case RequirementKind::Fencing:
         return Message::tr("Repair the fencing, then test it from the other node");
     case RequirementKind::HaManager:
