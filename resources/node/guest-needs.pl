@@ -57,7 +57,7 @@ sub usable {
  my $folder = $path;
  $folder =~ s{/?[^/]*$}{} while $folder && !$mounts{$folder};
  my ($source, $type) = @{ $mounts{ $folder || '/' } || [] };
- return 1 if $folder && $type =~ /^(nfs4?|cifs|smb3|ceph|fuse\.(glusterfs|ceph-fuse|sshfs))$/;
+ return 1 if $folder && $type =~ /^(nfs4?|cifs|smb3|ceph|gfs2|ocfs2|autofs|fuse\.(glusterfs|ceph-fuse|sshfs))$/;
  my $pool = $source =~ s{/.*}{}r;
  return 0 if $type eq 'zfs' && grep { /SUSPENDED/ } lines_of("$root/proc/spl/kstat/zfs/$pool/state");
  return $test->("$root$path");
@@ -81,13 +81,25 @@ sub stored_file {
  return found(usable($file, sub { !!(-f $_[0] && (!$executable || -x _)) }), $volume);
 }
 
+# "shared 1" is only the administrator's claim that every node has this folder.
+sub disk_in_shared_folder {
+ my ($volume) = @_;
+ my ($id, $name) = $volume =~ m{^([^:/]+):(\d+/[^/]+)$} or return;
+ my $storage = section('storage.cfg', $id);
+ my ($folder) = $storage =~ /^\s+path\s+(.*\S)/m;
+ return if !$folder || $storage !~ /^dir:/ || $storage !~ /^\s+shared( 1)?$/m || $name =~ /cloudinit/;
+ my $file = "$folder/" . (option($storage, 'images') || 'images') . "/$name";
+ return usable($file, sub { !!-e $_[0] }) ? () : found(0, $volume);
+}
+
 # The console checks the other volumes by their storage.
 sub drive {
  my ($value) = @_;
  my $volume = option($value, 'volume') || main_option($value, 'file');
  return 'unchecked' if $volume eq 'cdrom';
  return stored_file($volume) if $volume =~ m{^[^:/]+:iso/};
- return $volume =~ m{^/} && option($value, 'shared') =~ /^(1|on|yes|true)$/ ? path($volume) : ();
+ return disk_in_shared_folder($volume) if $volume !~ m{^/};
+ return option($value, 'shared') =~ /^(1|on|yes|true)$/ ? path($volume) : ();
 }
 
 sub names_in { my ($path) = @_; opendir my $folder, $path or return; return sort grep { !/^\./ } readdir $folder }

@@ -98,11 +98,14 @@ Misfits bridgeMisfits(const ArrivingGuest &guest)
     return misfits;
 }
 
-FitAspect aspectOfKey(const QString &key)
+FitAspect aspectOfNeed(const GuestNeed &need)
 {
+    static const QRegularExpression disk(QStringLiteral(R"(^[^:/]+:\d+/)"));
     static const QRegularExpression file(
         QStringLiteral(R"(^((ide|sata|scsi|virtio|mp)\d+|rootfs|hookscript|cicustom)$)"));
-    return key.contains(file) ? FitAspect::File : FitAspect::Device;
+    if (need.name.contains(disk))
+        return FitAspect::Storage;
+    return need.key.contains(file) ? FitAspect::File : FitAspect::Device;
 }
 
 std::optional<Misfit> misfitOfNeed(const GuestNeed &need, const Machine &node)
@@ -110,7 +113,7 @@ std::optional<Misfit> misfitOfNeed(const GuestNeed &need, const Machine &node)
     const EvidenceRef &evidence = node.guestNeeds.evidence;
     switch (need.state) {
     case NeedState::Missing:
-        return Misfit{.aspect = aspectOfKey(need.key),
+        return Misfit{.aspect = aspectOfNeed(need),
                       .key = need.key,
                       .why = Message::tr("%1 (%2) is missing or unusable on %3",
                                          {need.name, need.key, node.name.text()}),

@@ -370,7 +370,8 @@ std::optional<GuestFate> Takeover::effectOfServerLossOn(const GuestView &guest,
         if (host == m_storageHosts.cend() || host->node != lost
             || (disk.volume.startsWith(u"iso/") && !guest.hosts.contains(lost)))
             continue;
-        const std::optional<GuestView> server = guestWithId(host->guest, m_snapshot);
+        const std::optional<GuestView> server
+            = host->guest > 0 ? guestWithId(host->guest, m_snapshot) : std::nullopt;
         const bool mayReturn = host->mayMove || (server && server->highlyAvailable);
         const QList<Argument> names{disk.storage, MessageList{host->text()}};
         return GuestFate{

@@ -124,6 +124,17 @@ private slots:
         QVERIFY(!pair.output.contains("secret"));
     }
 
+    void aFolderMarkedAsSharedMustHoldTheDisk()
+    {
+        ProbedPair pair;
+        pair.box.write(u"/etc/pve/storage.cfg"_s, "dir: data\n\tpath /mnt/data\n\tshared 1\n");
+        configureGuest(pair, "scsi1: data:101/vm-101-disk-1.raw");
+        QVERIFY2(pair.output.contains("101 scsi1 missing data:101/vm-101-disk-1.raw"), pair.output.constData());
+        pair.box.write(u"/mnt/data/images/101/vm-101-disk-1.raw"_s, {});
+        pair.probe("guest-needs");
+        QVERIFY2(!pair.output.contains("missing"), pair.output.constData());
+    }
+
     void anUncheckedSettingHidesNoOtherFault()
     {
         ProbedPair pair;
