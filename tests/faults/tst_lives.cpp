@@ -60,6 +60,7 @@ private slots:
         QTest::newRow("a guest dies during an update") << office << 235U;
         QTest::newRow("the HA master reboots before its lock expires") << office << 203U;
         QTest::newRow("a guest is started by hand after a failover") << office << 11U;
+        QTest::newRow("a node hangs while the HA services of its peer stop") << office << 136U;
     }
 
     void faultsAreAnnouncedAndPlannedWorkIsNot()
