@@ -171,6 +171,13 @@ bool followsFromSilence(const Problem &silence, const Problem &effect)
         || (silence.verdict == VerdictKind::Service && effect.kind == ProblemKind::NodeLost);
 }
 
+bool followsFromHaltedCluster(const Problem &effect)
+{
+    using enum ProblemKind;
+    return lacksFactFrom({}, effect) || needsBothNodes(effect) || isAboutFailover(effect)
+        || isAnyOf(effect, {GuestDown, ResourceStopped, IoSuspended});
+}
+
 bool followsFromCause(const Problem &cause, const Problem &effect)
 {
     using enum ProblemKind;
@@ -186,13 +193,11 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
         return lacksFactFrom(cause.node, effect)
             || (isAboutVotes(effect) && effect.node == cause.node);
     case ClusterStopped: // ZFS replication continues while the guests are stopped
-        if (isReplicaProblem(effect.kind) || effect.kind == NoHaGuest)
-            return effect.kind == NoHaGuest;
-        [[fallthrough]];
+        return effect.kind == NoHaGuest
+            || (!isReplicaProblem(effect.kind) && followsFromHaltedCluster(effect));
     case QuorumLost:
     case NodesSeparated:
-        return lacksFactFrom({}, effect) || needsBothNodes(effect) || isAboutFailover(effect)
-            || isAnyOf(effect, {GuestDown, ResourceStopped, IoSuspended});
+        return followsFromHaltedCluster(effect);
     case QuorumServerLost:
         return isAnyOf(effect, {NoFailover, FailoverUnknown}) || isAboutVotes(effect);
     case NodeMaintenance: // Pacemaker stops DRBD on a node in standby

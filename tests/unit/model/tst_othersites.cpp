@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/problemrows.h"
+#include "core/model/prediction/takeover.h"
 #include "core/parse/proxmoxveha.h"
 #include "core/stack/pve/harules.h"
 #include "tests/testmain.h"
@@ -157,5 +158,4 @@ private slots:
 };
 
 BINOME_TEST(TstOtherSites)
-#include "core/model/prediction/takeover.h"
 #include "tst_othersites.moc"

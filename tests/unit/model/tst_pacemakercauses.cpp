@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/output/guesttext.h"
 #include "core/model/health/problemrows.h"
 #include "core/plan/problemfix.h"
 #include "tests/testmain.h"
@@ -261,5 +262,4 @@ private slots:
 };
 
 BINOME_TEST(TstPacemakerCauses)
-#include "core/ctl/output/guesttext.h"
 #include "tst_pacemakercauses.moc"
