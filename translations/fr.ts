@@ -24046,6 +24046,10 @@
         <source>Add a quorum server outside the two nodes, or restore its vote</source>
         <translation>Ajoutez un serveur de quorum extérieur aux deux nœuds, ou rétablissez son vote</translation>
     </message>
+    <message>
+        <source>Incident resolved with data loss</source>
+        <translation>Incident résolu avec perte de données</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -26,6 +26,15 @@ Message missedIncidentMessage(const Core::IncidentRecord &incident)
         {title, incident.from, MessageList{Core::longestOutageText(incident, incident.until)}});
 }
 
+Message endedIncidentHeadline(const Core::IncidentRecord &incident)
+{
+    if (Core::hasEndedWithGuestDown(incident))
+        return Message::tr("Incident ended");
+    return incident.dataLoss == Core::DataLoss::Some
+        ? Message::tr("Incident resolved with data loss")
+        : Message::tr("Incident resolved");
+}
+
 bool isOngoingAndCritical(const Core::IncidentRecord &incident)
 {
     return !incident.until.isValid() && incident.severity == Core::VerdictState::Bad;
@@ -61,8 +70,7 @@ IncidentReminder makeIncidentReminder(Core::ClusterMonitor &monitor)
     if (!resolved || std::ranges::any_of(monitor.incidents().records(), isOngoingAndCritical))
         return {};
     return {.ids = {resolved->id},
-            .headline = Core::hasEndedWithGuestDown(*resolved) ? Message::tr("Incident ended")
-                                                               : Message::tr("Incident resolved"),
+            .headline = endedIncidentHeadline(*resolved),
             .sentence = Core::summaryOf(*resolved)};
 }
 } // namespace Gui

@@ -346,7 +346,11 @@ std::optional<Problem> NodeAssessment::unresponsiveProblem() const
         arguments);
     // The HA manager still lists its guests as started, but a machine without power runs nothing.
     const MissingGuests down = strandedGuests();
-    return down.count > 0 ? withOutage(problem, down) : problem;
+    if (down.count == 0)
+        return problem;
+    const Message names = Message::tr("Down: %1", {down.names});
+    problem.summary = Message::tr("%1. %2", {MessageList{problem.summary}, MessageList{names}});
+    return withOutage(problem, down);
 }
 
 std::optional<Problem> NodeAssessment::problemReportedByPeer() const
