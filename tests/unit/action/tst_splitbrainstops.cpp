@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/repairplan.h"
+#include "core/model/health/problemverdict.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/savedcopies.h"
 #include "tests/testmain.h"
@@ -303,5 +304,4 @@ void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
 }
 
 BINOME_TEST(TstSplitBrainStops)
-#include "core/model/health/problemverdict.h"
 #include "tst_splitbrainstops.moc"

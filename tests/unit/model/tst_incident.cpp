@@ -117,6 +117,10 @@ private slots:
         QVERIFY(inEnglish(urgentProblem(withBmc(s, PowerState::Off), cutAt.addSecs(5))->nextStep)
                     .startsWith(QStringLiteral(
                         "Its BMC reports power off. node2 will detect the failure")));
+        const Problem off
+            = urgentProblem(withBmc(s, PowerState::Off), cutAt.addSecs(5)).value_or(Problem());
+        QVERIFY2(inEnglish(off.summary).contains(QStringLiteral("Down: 100")),
+                 qPrintable(inEnglish(off.summary)));
         s.machines[node(1)].contact.state = ContactState::NeedsAnswer;
         QVERIFY(!urgentProblem(s, cutAt.addSecs(5))); // waiting for the user, not for the node
     }
