@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/health.h"
 #include "core/model/health/jobs.h"
+#include "core/plan/problemfix.h"
 #include "core/stack/stacks.h"
 #include "tests/faults/screenjudge.h"
 #include "tests/place.h"
