@@ -129,7 +129,8 @@ private slots:
         ProbedPair pair;
         pair.box.write(u"/etc/pve/storage.cfg"_s, "dir: data\n\tpath /mnt/data\n\tshared 1\n");
         configureGuest(pair, "scsi1: data:101/vm-101-disk-1.raw");
-        QVERIFY2(pair.output.contains("101 scsi1 missing data:101/vm-101-disk-1.raw"), pair.output.constData());
+        QVERIFY2(pair.output.contains("101 scsi1 missing data:101/vm-101-disk-1.raw"),
+                 pair.output.constData());
         pair.box.write(u"/mnt/data/images/101/vm-101-disk-1.raw"_s, {});
         pair.probe("guest-needs");
         QVERIFY2(!pair.output.contains("missing"), pair.output.constData());
