@@ -85,7 +85,8 @@ QString escaped(const Document &document, QStringView value, QChar quote)
     for (qsizetype i = 0; i < value.size(); ++i) {
         const QChar c = value[i];
         const bool pair = c.isHighSurrogate() && i + 1 < value.size();
-        const char32_t code = pair ? QChar::surrogateToUcs4(c, value[i + 1]) : c.unicode();
+        const char32_t code
+            = pair ? QChar::surrogateToUcs4(c, value[i + 1]) : char32_t(c.unicode());
         if (c == u'&')
             text += u"&amp;"_s;
         else if (c == u'<')

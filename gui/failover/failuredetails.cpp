@@ -64,9 +64,10 @@ void FailureDetails::show(const Scenario &scenario, const QString &filter, const
     const bool resources = Core::usesResourceTerms(*view.snapshot);
     m_sequence->setSteps(failureSequenceSteps(scenario, filter, resources),
                          openRequirementsOf(scenario, filter, resources), source);
-    const QList<GapFix> fixes = gapFixes(scenario, filter, view, source);
-    showFixes(fixes.isEmpty() ? QList{GapFix{tr("No action is required for this failure.")}}
-                              : fixes);
+    QList<GapFix> fixes = gapFixes(scenario, filter, view, source);
+    if (fixes.isEmpty())
+        fixes << GapFix{tr("No action is required for this failure.")};
+    showFixes(fixes);
 }
 
 void FailureDetails::showFixes(const QList<GapFix> &fixes)
