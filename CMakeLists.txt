@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(binome VERSION 1.1.0 DESCRIPTION "Console for two-node high-availability clusters" LANGUAGES CXX)
 
 option(BUILD_GUI "Build the GUI; if off, only core, binomectl and the lab are built" ON)
@@ -8,6 +8,7 @@ option(BUILD_TESTING "Build the tests and the benchmarks" ON)
 option(BUILD_LAB "Build the training cluster; always built with the tests" ON)
 option(BINOME_TOGETHER "Unity build: a clean build takes a third of the time" OFF)
 option(BINOME_SHARED_CORE "Build core as a private shared library, for Linux packages" OFF)
+option(BINOME_STATIC_RUNTIME "Link the runtime of GCC statically, for systems that have an older one" ON)
 option(BINOME_WERROR "Treat warnings as errors" OFF)
 set(BINOME_SANITIZE "" CACHE STRING "Sanitizers, for example address,undefined or thread")
 set(BINOME_UPDATE_ADDRESS "" CACHE STRING "HTTPS address of the optional update check; empty disables it")
@@ -15,9 +16,7 @@ if(NOT BINOME_UPDATE_ADDRESS MATCHES "^(https://[^][ \"\\\\;<>]+)?$")
     message(FATAL_ERROR "BINOME_UPDATE_ADDRESS must be an https address, or empty")
 endif()
 
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_EXTENSIONS OFF)
+include(cmake/compiler.cmake)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 

@@ -3,13 +3,15 @@
 
 # Every target links this interface library, so that warnings and definitions are set in one place.
 add_library(project_options INTERFACE)
-target_compile_features(project_options INTERFACE cxx_std_20)
+target_compile_features(project_options INTERFACE cxx_std_23)
 if(NOT MSVC)
     target_compile_options(project_options INTERFACE
         -Wall -Wextra -Wpedantic -Wold-style-cast -Woverloaded-virtual
         -Wnon-virtual-dtor -Wcast-qual
         # Aggregate initializers omit members on purpose, to use their defaults.
         -Wno-missing-field-initializers)
+    # GCC warns of every reference that is looked up by a temporary key, as in machineOf(snapshot, peerOf(...)).
+    target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-dangling-reference>)
     # In a joint build, a local name could shadow a constant of another file. .ci/tidy checks each file separately.
     if(NOT BINOME_TOGETHER)
         target_compile_options(project_options INTERFACE -Wshadow)
@@ -31,15 +33,6 @@ if(NOT MSVC)
         if(BINOME_SANITIZE MATCHES "address" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
             target_link_options(project_options INTERFACE "$<${instrumented}:LINKER:-fini=__lsan_do_leak_check>")
         endif()
-    endif()
-endif()
-
-# lld links an unoptimized program five times as fast as GNU ld. Packages keep the distribution's linker.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    include(CheckLinkerFlag)
-    check_linker_flag(CXX -fuse-ld=lld BINOME_HAS_LLD)
-    if(BINOME_HAS_LLD)
-        target_link_options(project_options INTERFACE -fuse-ld=lld)
     endif()
 endif()
 

@@ -49,7 +49,7 @@ endfunction()
 # link the target, instead of in every object. Some refer to symbols that no library exports, so the linker has
 # to drop the unused ones. An optimized build gains nothing: it inlines them in every object.
 function(binome_compile_header_once target header)
-    # CMake writes this file later, but version 3.31 requires a source with properties to exist.
+    # CMake writes this file later, but requires a source with properties to exist.
     if(NOT EXISTS ${header}.cxx)
         file(WRITE ${header}.cxx "")
     endif()
@@ -61,6 +61,7 @@ function(binome_compile_header_once target header)
     endif()
     add_custom_command(OUTPUT ${header}.o DEPENDS ${header}.pch
         COMMAND ${CMAKE_CXX_COMPILER} ${flags} $<TARGET_PROPERTY:${target},COMPILE_OPTIONS> -fPIC
+            -Wno-unused-command-line-argument
             -c ${header}.pch -o ${header}.o
         COMMAND_EXPAND_LISTS VERBATIM)
     # Not a source of the target: its precompiled header would wait for this object in turn.

@@ -4,7 +4,7 @@
 # With BINOME_TOGETHER, the sources of a target are compiled jointly, so that the compiler reads Qt's
 # headers once per unit. A unit holds files of one folder only: a new file then moves no other folder's
 # units, and names in anonymous namespaces must be unique only within a folder. CMake's own unity build
-# uses absolute paths, which cause compiler cache misses in another clone.
+# cannot put each test in a namespace.
 set(sources_per_unit 24)
 
 # binome_together(TARGET [SOURCE...]): the listed sources are compiled alone.

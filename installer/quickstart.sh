@@ -2,7 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Builds, runs and tests Binôme on Debian 12, Debian 13 or Ubuntu 24.04. Run it as root or with sudo.
+# Builds, runs and tests Binôme on Debian 12, Debian 13 or Ubuntu 24.04, with GCC 16 and CMake 4.4 in the PATH.
+# Run it as root or with sudo.
 #   installer/quickstart.sh run        build, and open the training cluster; without a display, run a short demo
 #       --optimized                    build faster programs, which takes much longer
 #       --tour                         save a screenshot of every page instead, in build/tour
@@ -56,6 +57,15 @@ check_system()
     debian:12 | debian:13 | ubuntu:24.04) say "    $name" ;;
     *) say "    $name is not supported (use Debian 12, Debian 13 or Ubuntu 24.04); continuing anyway" ;;
     esac
+    require_version GCC 16 "$(g++ -dumpfullversion 2>/dev/null || true)"
+    require_version CMake 4.4 "$(cmake --version 2>/dev/null | sed -n 's/^cmake version //p' || true)"
+}
+
+# require_version NAME LEAST FOUND. These distributions have only older versions, so nothing is installed.
+require_version()
+{
+    printf '%s\n' "$2" "${3:-0}" | sort --version-sort --check=quiet \
+        || fail "$1 $2 or later is required, but the PATH has ${3:-none}. Install it, then run the same command again."
 }
 
 install_packages()
@@ -90,13 +100,12 @@ allow_sshd()
     if [ "$(id -u)" = 0 ]; then install -d -m 0755 /run/sshd; fi
 }
 
-# clang needs a third of the time that g++ takes for these sources.
 configure()
 {
     local preset=$1
     shift
     begin "configuring the preset $preset"
-    cmake --preset "$preset" -DCMAKE_CXX_COMPILER=clang++ "$@" >"$root/build/$preset-configure.log" 2>&1 \
+    cmake --preset "$preset" "$@" >"$root/build/$preset-configure.log" 2>&1 \
         || { cat "$root/build/$preset-configure.log" >&2; false; }
 }
 

@@ -132,9 +132,9 @@ class Group:
 
 class Checker:
     def __init__(self, build: Path, flags: dict[str, list[str]]) -> None:
-        tidy = shutil.which("clang-tidy")
+        tidy = shutil.which("clang-tidy-22")
         if not tidy:
-            sys.exit(".ci/tidy: clang-tidy is missing. Run installer/quickstart.sh install --ci.")
+            sys.exit(".ci/tidy: clang-tidy-22 is missing. Run installer/quickstart.sh install --ci.")
         self.tidy = Path(tidy).resolve()
         self.build = build
         self.flags = flags

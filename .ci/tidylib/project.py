@@ -87,17 +87,25 @@ def changes_since(base: str) -> Changes:
     return changes
 
 
+@functools.cache
+def standard_library_flag() -> str:
+    """As in cmake/compiler.cmake, clang takes the standard library of the default g++."""
+    libgcc = Path(run("g++", "-print-libgcc-file-name").stdout.strip())
+    return f"--gcc-install-dir={libgcc.resolve().parent}"
+
+
 def standalone_flags(command: str, joint: bool) -> list[str]:
     """The flags of a build command, without precompiled header, generated includes or sanitizers."""
     command = re.sub(r" -Xclang -include(-pch)? -Xclang (\"[^\"]*\"|\S+)| -Winvalid-pch"
-                     r"| -include (\"[^\"]*|\S*)cmake_pch\.hxx\"?", "", command)
+                     r"| -include (\"[^\"]*|\S*)cmake_pch\.hxx\"?"
+                     r"| -isystem (\"[^\"]*|\S*)_autogen/include\"?", "", command)
     words = shlex.split(command)
     flags = [f for f in words[1:words.index("-o")]
-             if f not in STRICT and "_autogen/" not in f and "sanitize" not in f]
+             if f not in STRICT and "sanitize" not in f and not f.startswith("--gcc-install-dir")]
     if joint:  # cmake/together.cmake puts two include folders in front of the target's own
         for folder in [f for f in flags if f.startswith("-I")][:2]:
             flags.remove(folder)
-    return flags + STRICT
+    return [*flags, standard_library_flag(), *STRICT]
 
 
 def read_flags(build: Path) -> dict[str, list[str]]:

@@ -5,6 +5,7 @@
 # clean-root.sh SUITE [COMMAND...]: tests the README's instructions on a Debian release (bookworm is 12, trixie is 13).
 # Run it as root. It creates a minimal root file system with the committed sources, runs `quickstart.sh run` and
 # `quickstart.sh test`, or the given COMMANDs, and prints how long each took. Packages come from this machine's mirror.
+# These releases have no GCC 16 or CMake 4.4, so the root gets this machine's, which must not be installed in /usr.
 # After a failure, the root is kept for its logs.
 # shellcheck disable=SC2016 # apt and the inner shell expand these
 set -Eeuo pipefail
@@ -24,6 +25,17 @@ mmdebstrap --quiet --variant=minbase --aptopt='Acquire::Languages "none"' "$suit
 # Debian's installer writes this file, but mmdebstrap does not. Some tests resolve "localhost".
 printf '127.0.0.1 localhost\n::1 localhost\n' >"$root/etc/hosts"
 
+gcc_prefix=$(realpath "$(dirname "$(g++ -print-libgcc-file-name)")/../../../..")
+cmake_prefix=$(realpath "$(dirname "$(realpath "$(command -v cmake)")")/..")
+for prefix in "$gcc_prefix" "$cmake_prefix"; do
+    [ "$prefix" != /usr ] || { printf 'clean-root.sh: cannot copy a GCC or a CMake that is installed in /usr\n' >&2 && exit 1; }
+    cp --archive --parents "$prefix" "$root"
+done
+for program in g++ c++ gcc cc cmake ctest; do
+    [[ $(command -v "$program") != /usr/local/* ]] || cp --archive --parents "$(command -v "$program")" "$root"
+done
+path=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$gcc_prefix/bin:$cmake_prefix/bin
+
 # The real-cluster tests make namespaces of their own, which a chroot does not allow.
 quickstart()
 {
@@ -37,8 +49,8 @@ quickstart()
         hash -r
         umount --lazy /mnt
         cd /binome
-        env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root TERM=dumb bash -c "installer/quickstart.sh $2"' \
-        inside "$root" "$1"
+        env -i PATH="$3" HOME=/root TERM=dumb bash -c "installer/quickstart.sh $2"' \
+        inside "$root" "$1" "$path"
 }
 
 mkdir "$root/binome"

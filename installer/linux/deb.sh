@@ -47,7 +47,8 @@ day=$(date -u -R -d "@$(stat -c %Y "$root/CHANGELOG.md")")
 sed -i "s/@VERSION@/$version~$distribution/; s/@DATE@/$day/" "$work/binome/debian/changelog"
 
 cd "$work/binome"
-dpkg-buildpackage --build=binary --no-sign --jobs="$(nproc)"
+# dpkg does not know a GCC or a CMake that is installed outside the packages. CMake checks their versions.
+dpkg-buildpackage --no-check-builddeps --build=binary --no-sign --jobs="$(nproc)"
 rm -f "$results"/*.deb
 mv "$work"/*.deb "$results"
 # The project has no home page yet for the metainfo's "url". Newer lintian versions warn about that, and older ones fail

@@ -21,7 +21,7 @@ cache=${BINOME_WINDOWS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/binome-windows}
 jobs=${BINOME_JOBS:-$(nproc)}
 results=$root/build/windows
 parts=(headers openssl libssh openipmi qtbase qcustomplot qscintilla)
-packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev cmake ninja-build make perl tcl dpkg-dev qt6-base-dev
+packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev ninja-build make perl tcl dpkg-dev qt6-base-dev
     qt6-base-dev-tools qt6-l10n-tools qt6-tools-dev qt6-tools-dev-tools qt6-translations-l10n libexpected-dev
     librsvg2-bin icoutils nsis zip)
 test_packages=(wine wine64 xvfb fonts-liberation)

@@ -47,6 +47,9 @@ prefixes()
     echo "$list"
 }
 
+# CMake 4 refuses the older minimum versions that some of these sources declare.
+export CMAKE_POLICY_VERSION_MINIMUM=3.5
+
 # Called by the recipes with SOURCE BUILD OPTION... -O1 compiles in a third less time than -O2.
 cmake_configure()
 {

@@ -5,16 +5,17 @@
 # tst_tidy.sh SOURCE_FOLDER: which sources .ci/tidy checks, and when it reuses a result.
 # shellcheck source=fixture.sh disable=SC2317 # functions are called through expect
 source "${0%/*}/fixture.sh"
-require git python3 clang++ clang-tidy
+require git python3 g++ clang++-22 clang-tidy-22
 
 mkdir -p "$work/project"/{.ci,core,gui} "$work/system"
 cd "$work/project" || exit 1
 cp -r "$source_folder"/.ci/tidy{,lib} .ci/
 cp "$source_folder/"{.clang-tidy,.gitignore,cmake/together.cmake} .
 cat >CMakeLists.txt <<END
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(sample CXX)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(BINOME_TOGETHER ON)
 include(together.cmake)
 add_subdirectory(core)
@@ -36,7 +37,7 @@ echo 'int b() { return 0; }' >core/b.cpp
 echo 'int c() { return 0; }' >gui/c.cpp
 git init -q . && commit
 git rev-parse HEAD >.ci/baseline && commit
-configure() { cmake -G Ninja -B build/test -DCMAKE_CXX_COMPILER=clang++ "$@"; }
+configure() { cmake -G Ninja -B build/test -DCMAKE_CXX_COMPILER=clang++-22 "$@"; }
 expect passes configure
 
 finding='double half(int n) { return 1.0 * (n / 2); }'

@@ -26,11 +26,12 @@ listed() { awk -v purpose="$1" '$1 == purpose { print $2 }' "$linux/packages.lis
 
 # The compiler and Debian's own tools come with every package builder.
 while read -r name; do
-    case $name in g++ | clang | lld | libgl1-mesa-dev | libegl1-mesa-dev) continue ;; esac
+    case $name in libc6-dev | lld | libgl1-mesa-dev | libegl1-mesa-dev) continue ;; esac
     grep -qxF "$name" < <(field Build-Depends binome) || missing "debian/control does not build-depend on $name"
 done < <(listed build)
 while read -r name; do
-    [ "$name" = debhelper-compat ] || grep -qxF "$name" < <(listed build) || missing "packages.list does not name $name"
+    case $name in debhelper-compat | g++ | cmake) continue ;; esac
+    grep -qxF "$name" < <(listed build) || missing "packages.list does not name $name"
 done < <(field Build-Depends binome)
 for name in openssh-server openipmi ipmitool; do
     grep -qxF "$name" < <(field Depends binome-lab) || missing "binome-lab does not depend on $name"

@@ -3,9 +3,6 @@
 if(WIN32) # the training cluster is POSIX only
     return()
 endif()
-# When optimizing, GCC 12 falsely reports overlaps in std::string's operator+ (GCC bug 105651).
-add_compile_options(
-    $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>)
 
 # The training cluster links neither core/ nor Qt, so that it is an independent check of core.
 set(CMAKE_AUTOMOC OFF)

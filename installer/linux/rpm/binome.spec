@@ -15,7 +15,7 @@ Summary:        Console for two-node high-availability clusters
 License:        GPL-3.0-or-later
 Source0:        binome-%{version}.tar.gz
 %if 0%{?_with_sources}
-BuildRequires:  cmake >= 3.25, ninja-build, gcc-c++
+BuildRequires:  cmake >= 4.4, ninja-build, gcc-c++ >= 16
 BuildRequires:  cmake(Qt6Core) >= 6.4, cmake(Qt6Svg), cmake(Qt6LinguistTools), cmake(Qt6Keychain)
 BuildRequires:  cmake(tl-expected), pkgconfig(libssh), pkgconfig(OpenIPMI), pkgconfig(libcurl), pkgconfig(openssl)
 BuildRequires:  qcustomplot-qt6-devel, qscintilla-qt6-devel
@@ -43,7 +43,8 @@ real sshd and ipmi_sim processes. It needs no privileges and listens on loopback
 
 %build
 %if 0%{?_with_sources}
-cmake -S . -B build -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_PREFIX=/usr -DBINOME_TOGETHER=ON
+cmake -S . -B build -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_PREFIX=/usr -DBINOME_TOGETHER=ON \
+    -DBINOME_STATIC_RUNTIME=OFF
 cmake --build build --target binome binomectl binome-lab binome-lab-command
 %endif
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # OPENIPMI: the unpacked source; VERSION: its version. Each library's sources are read from its Makefile.am.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(openipmi C)
 find_library(CRYPTO crypto REQUIRED)
 find_path(CRYPTO_INCLUDE openssl/evp.h REQUIRED)
