@@ -4,6 +4,7 @@
 
 #include "core/incidents/guestrecovery.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/health/affectednode.h"
 
 #include <algorithm>
 
@@ -61,7 +62,7 @@ bool isSentToPlannedAbsence(const IncidentCondition &guest, const GuestOutage &o
     const Problems &problems = sources.moment.view.health.problems;
     const Problem *problem = firstWith(problems, &Problem::id, guest.problem);
     const Problem *cause = problem ? &rootCauseOf(*problem, problems) : nullptr;
-    return cause && isNodeProblem(cause->kind) && cause->node != outage.host
+    return cause && isNodeProblem(cause->kind) && affectedNodeOf(*cause) != outage.host
         && !explanationByOpenIncident(sources, [](const IncidentRecord &incident) {
                return !incident.planned && impliesNodeLoss(incident.type);
            });

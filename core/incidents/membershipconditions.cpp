@@ -6,6 +6,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/health/affectednode.h"
 #include "core/model/health/nodedeparture.h"
 #include "core/model/prediction/clusterkind.h"
 
@@ -60,16 +61,17 @@ class LostNode
 public:
     LostNode(const Problem &problem, const ClusterView &view, const ConditionContext &context)
         : m_view(view), m_snapshot(*view.snapshot), m_context(context),
-          m_node(machineOf(m_snapshot, problem.node)),
-          m_peer(machineOf(m_snapshot, peerOf(m_snapshot, problem.node))),
-          m_fenceReason(kindOf(m_snapshot).fenceReason(problem.node, m_snapshot)),
+          m_node(machineOf(m_snapshot, affectedNodeOf(problem))),
+          m_peer(machineOf(m_snapshot, peerOf(m_snapshot, affectedNodeOf(problem)))),
+          m_fenceReason(kindOf(m_snapshot).fenceReason(affectedNodeOf(problem), m_snapshot)),
           m_cannotBeFenced(problem.kind == ProblemKind::FencingFails),
           m_awaitsFence(m_cannotBeFenced || problem.kind == ProblemKind::Fencing),
           m_isOff(isConfirmedOff(m_node, m_snapshot)),
           m_isDenied(isDroppedByPeer(m_node, m_snapshot)),
           m_leftCleanly(
               context.sawAllNodesJoined() && !isOutsideCluster(m_node)
-              && kindOf(m_snapshot).hasLeftCleanly(problem.node, context.allJoinedAt, m_snapshot))
+              && kindOf(m_snapshot)
+                     .hasLeftCleanly(affectedNodeOf(problem), context.allJoinedAt, m_snapshot))
     {
     }
 
@@ -254,7 +256,7 @@ QList<IncidentCondition> membershipConditions(const Problem &problem, const Clus
                  .cause = {Message::tr("The cluster services stopped on all nodes")}}};
     }
     if (problem.kind == ProblemKind::QuorumLost) {
-        if (auto quorum = quorumCondition(machineOf(snapshot, problem.node), snapshot)) {
+        if (auto quorum = quorumCondition(machineOf(snapshot, affectedNodeOf(problem)), snapshot)) {
             quorum->severity = problem.state;
             return {*quorum};
         }

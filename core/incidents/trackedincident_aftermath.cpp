@@ -4,6 +4,7 @@
 
 #include "core/incidents/incidentidentity.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/health/affectednode.h"
 #include "core/model/health/linkaddresses.h"
 
 namespace Core
@@ -31,7 +32,7 @@ bool isCausedBy(const IncidentRecord &record, const Problem &problem, const Prob
             && namesEndOfLink(problem.consequence, record.cause);
     const Problem &cause = rootCauseOf(problem, all);
     return (isNodeProblem(cause.kind) || cause.kind == ProblemKind::NewerWrites)
-        && cause.node.text() == record.subject;
+        && affectedNodeOf(cause).text() == record.subject;
 }
 } // namespace
 

@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/health/affectednode.h"
 #include "core/model/health/lostguests.h"
 
 namespace Core
@@ -109,7 +110,7 @@ const Problem *SubjectStates::lossOf(const Machine &node) const
     if (isMachineReachable(node) || commandedState(node, *m_view.snapshot) != CommandedState::None)
         return nullptr;
     return firstOf(m_view.health.problems, [&node](const Problem &problem) {
-        return problem.node == node.name && isNodeProblem(problem.kind)
+        return affectedNodeOf(problem) == node.name && isNodeProblem(problem.kind)
             && problem.kind != ProblemKind::NodeSilent;
     });
 }
@@ -120,7 +121,7 @@ bool SubjectStates::isDownWithNode(const GuestView &guest) const
         return false;
     return guest.highlyAvailable
         ? shouldRun(guest)
-        : wasLastSeenOn(machineOf(*m_view.snapshot, m_outage->node), guest);
+        : wasLastSeenOn(machineOf(*m_view.snapshot, affectedNodeOf(*m_outage)), guest);
 }
 
 bool SubjectStates::hasGoneSilent(const Machine &node) const

@@ -53,8 +53,9 @@ public:
         wait(90s);
         const int count = m_random.bounded(3, 6);
         while (m_night.episodes.size() < count) {
-            playEpisode(troubles.at(m_random.bounded(quint32(troubles.size()))),
-                        m_random.bounded(1, 3));
+            // Not drawn among the arguments, which each compiler evaluates in its own order.
+            const int node = m_random.bounded(1, 3);
+            playEpisode(troubles.at(m_random.bounded(quint32(troubles.size()))), node);
             wait(200s);
             moveGuestsBack();
             wait(100s);

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/jobintent.h"
+#include "core/model/health/affectednode.h"
 #include "core/model/health/fitproblems.h"
 #include "core/model/health/linkaddresses.h"
 #include "core/model/health/resourcedependencies.h"
@@ -89,7 +90,8 @@ bool needsBothNodes(const Problem &problem)
 bool followsFromNodeLoss(const Problem &loss, const Problem &effect)
 {
     using enum ProblemKind;
-    if (lacksFactFrom(loss.node, effect) || needsBothNodes(effect) || isAboutFailover(effect))
+    const NodeName lost = affectedNodeOf(loss);
+    if (lacksFactFrom(lost, effect) || needsBothNodes(effect) || isAboutFailover(effect))
         return true;
     const bool awaitsFence = isAnyOf(loss, {NodeSilent, Fencing, FencingFails});
     if (isAnyOf(effect, {IoSuspended, ResourceStopped}))
@@ -99,7 +101,7 @@ bool followsFromNodeLoss(const Problem &loss, const Problem &effect)
         && loss.needs.contains(effect.subject))
         return true;
     // A guest that waits for the node's copy stays down after the failover, and needs a decision.
-    if (effect.node != loss.node
+    if (affectedNodeOf(effect) != lost
         || (effect.kind == GuestDown && !effect.resource.isEmpty() && !awaitsFence))
         return false;
     return isAnyOf(effect, {GuestDown, GuestRestarted, ResourceFailed, QuorumLost})
