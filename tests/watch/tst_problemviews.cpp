@@ -30,7 +30,9 @@ private slots:
         QFETCH(const QString, code);
         static const ClusterSnapshot snapshot = Sample::proven();
         static const HealthAssessment assessment(snapshot);
-        const Problem problem = makeProblem(problemKindOf(code), u"node2"_s, message("the fault"));
+        Problem problem = makeProblem(problemKindOf(code), u"node2"_s, message("the fault"));
+        if (rendered(problem.title) == problem.name) // each check words its own
+            problem.title = message("the title");
         const Health health = assessment.health(
             snapshot,
             {.age = [](const EvidenceRef &) { return std::chrono::milliseconds(0); },
@@ -45,7 +47,10 @@ private slots:
                 && metrics.text().contains(severityWord(problem.state).toUtf8()));
         // `check` takes the contact with each machine from the snapshot.
         const bool isAboutContact = code.endsWith(u".unreachable") || code == u"node.silent";
-        QCOMPARE(Ctl::nagiosText(Ctl::checkItems(snapshot, health)).contains(title),
+        // The verdict of a failover that cannot be checked is "Unknown", with the missing fact.
+        const QString phrase
+            = problem.kind == ProblemKind::FailoverUnknown ? u"the fault"_s : title;
+        QCOMPARE(Ctl::nagiosText(Ctl::checkItems(snapshot, health)).contains(phrase),
                  !problem.isAdvice() && !isAboutContact);
     }
 };

@@ -128,12 +128,13 @@ private slots:
         QCOMPARE(list.selectedId(), row->members.first().id());
 
         const Tone severity = toneOf(problem.state);
-        QCOMPARE(screen.card(node2).tone, severity);
+        const bool isFault = severity != Tone::Unknown; // a missing fact marks no card
+        QCOMPARE(screen.card(node2).tone, isFault ? severity : Tone::Ok);
         QCOMPARE(screen.card(SampleCluster::node(1)).tone, Tone::Ok);
         const bool affectsVerdict = problem.verdict != Core::VerdictKind::None;
         if (affectsVerdict) {
-            QVERIFY(screen.banner.isVisible());
-            QCOMPARE(screen.banner.tone(), severity);
+            QCOMPARE(screen.banner.isVisible(), isFault);
+            QVERIFY(!isFault || screen.banner.tone() == severity);
             QCOMPARE(screen.icon(), severity);
             QCOMPARE(screen.problemsBadge(), severity);
         }

@@ -251,7 +251,7 @@ void TstPveFailover::noRestartIsAnnouncedWithoutHaServices()
     ClusterSnapshot now = pair.snapshot();
     const Problem failure = urgentProblem(now, PvePair::at()).value();
     QCOMPARE(failure.state, VerdictState::Bad);
-    QVERIFY(failure.nextStep.isEmpty());
+    QVERIFY(logText(failure.nextStep).startsWith(u"They restart only once the HA services run"));
 
     now.machines[pve2].order.emplace().off = true;
     QVERIFY(!urgentProblem(now, PvePair::at()));
