@@ -24050,6 +24050,26 @@
         <source>Incident resolved with data loss</source>
         <translation>Incident résolu avec perte de données</translation>
     </message>
+    <message>
+        <source>%1 cannot be queried</source>
+        <translation>Impossible d’interroger %1</translation>
+    </message>
+    <message>
+        <source>Disk %1 missing on %2</source>
+        <translation>Disque %1 disparu sur %2</translation>
+    </message>
+    <message>
+        <source>Hardware RAID not checked on %1</source>
+        <translation>RAID matériel non vérifié sur %1</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Non vérifié&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Setting not checked: %1</source>
+        <translation>Paramètre non vérifié&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

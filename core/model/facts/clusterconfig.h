@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/names.h"
+#include "core/model/facts/uncheckedsetting.h"
 
 #include <QList>
 #include <QStringList>
@@ -93,6 +94,7 @@ struct ClusterConfig {
     bool haManager = true; // has HA resources; the manager does not start without any
     std::optional<std::chrono::milliseconds> totemConsensus = {};
     std::chrono::seconds postFailDelay{0}; // before any fencing; cluster.conf only
+    UncheckedSettings unchecked = {}; // corosync.conf only
     friend bool operator==(const ClusterConfig &, const ClusterConfig &) = default;
 };
 } // namespace Core

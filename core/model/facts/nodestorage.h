@@ -4,6 +4,7 @@
 
 #include <QList>
 #include <QString>
+#include <QStringList>
 
 namespace Core
 {
@@ -30,12 +31,22 @@ struct ThinPoolUsage {
     friend bool operator==(const ThinPoolUsage &, const ThinPoolUsage &) = default;
 };
 
+// A mounted file system that another machine serves.
+struct NetworkMount {
+    QString mountPoint;
+    QString type; // "nfs4", "cifs", "ceph"
+    QString server;
+    friend bool operator==(const NetworkMount &, const NetworkMount &) = default;
+};
+
 // The storage of a node outside ZFS and DRBD.
 struct NodeStorage {
     QList<SystemVolume> volumes;
     QList<RaidArray> arrays;
     QString linstorPlugin = {}; // the version of linstor-proxmox; empty if unknown
     QList<ThinPoolUsage> thinPools = {};
+    QList<NetworkMount> mounts = {};
+    QStringList multipathDevices = {}; // "mpatha"
     friend bool operator==(const NodeStorage &, const NodeStorage &) = default;
 };
 } // namespace Core

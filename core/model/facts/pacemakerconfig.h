@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/facts/uncheckedsetting.h"
+
 #include <QMap>
 #include <QStringList>
 
@@ -19,11 +21,13 @@ struct ConfiguredResource {
     bool allowsMigration = false; // allow-migrate, which may be inherited
     QString drbdResource = {}; // the DRBD resource that it manages
     QStringList devices = {}; // the device of a file system, or the disks in a domain file
+    QString server = {}; // the host that serves a network file system or an iSCSI target
     friend bool operator==(const ConfiguredResource &, const ConfiguredResource &) = default;
 };
 
 struct PacemakerConfig {
     QMap<QString, ConfiguredResource> resources; // by id
+    UncheckedSettings unchecked = {};
     friend bool operator==(const PacemakerConfig &, const PacemakerConfig &) = default;
 };
 } // namespace Core

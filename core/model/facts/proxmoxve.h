@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/facts/service.h"
+#include "core/model/facts/uncheckedsetting.h"
 
 #include <QDateTime>
 #include <QList>
@@ -115,6 +116,7 @@ struct PveHaResource {
     bool ignored = false;
     bool failback = true; // the manager moves it to a preferred node as soon as it can
     bool stopped = false; // the requested state is "stopped" or "disabled"
+    bool isBalanced = true; // the load balancer may move it
     friend bool operator==(const PveHaResource &, const PveHaResource &) = default;
 };
 
@@ -150,6 +152,7 @@ struct PveHaStatus {
     QList<ServiceName> awaitingClusterStart; // listed by a whole-cluster stop that has not finished
     bool balancesLoad = false; // the manager migrates guests to a node with less load
     bool isFailbackPaused = false; // by Binôme; includes the load balancer
+    UncheckedSettings unchecked = {};
     friend bool operator==(const PveHaStatus &, const PveHaStatus &) = default;
 };
 

@@ -9,10 +9,10 @@
 
 namespace Core
 {
-enum class SmartState : quint8 { Unknown, Passed, Failing, Unresponsive, Asleep, NoTool };
+enum class SmartState : quint8 { Unknown, Passed, Failing, Unresponsive, Asleep, NoTool, Missing };
 template <>
-inline constexpr auto enumWords<SmartState> = std::array{"unknown",      "passed", "failing",
-                                                         "unresponsive", "asleep", "no-tool"};
+inline constexpr auto enumWords<SmartState> = std::array{
+    "unknown", "passed", "failing", "unresponsive", "asleep", "no-tool", "missing"};
 
 struct SmartDisk {
     QString name; // "sda", or "bus/0:megaraid,1" behind a controller
@@ -25,6 +25,7 @@ struct SmartDisk {
 // The SMART self-assessment of a node's disks.
 struct SmartStatus {
     QList<SmartDisk> disks;
+    QStringList arrays = {}; // the volumes of a hardware RAID controller: "sda"
     friend bool operator==(const SmartStatus &, const SmartStatus &) = default;
 };
 } // namespace Core

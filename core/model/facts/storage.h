@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/names.h"
+#include "core/model/facts/uncheckedsetting.h"
 
 #include <QList>
 #include <QMap>
@@ -26,6 +27,7 @@ struct Storage {
     QStringList contents = {}; // "images", "rootdir"; empty if not reported
     QStringList controllers = {}; // "drbd" only: the addresses of the LINSTOR controllers
     QString server = {}; // the host that serves it over the network, if any
+    QString path = {}; // the folder of a "dir" or "btrfs" storage
     friend bool operator==(const Storage &, const Storage &) = default;
 };
 // Whether the storage is marked as shared or has a type that is always shared. This is the rule
@@ -100,6 +102,7 @@ struct GuestStorage {
     QList<GuestReplication> copies = {};
     QMap<int, GuestStartup> pending = {}; // only the guests that have pending changes
     QList<GuestReplication> removedCopies = {}; // the jobs that are marked for removal
+    UncheckedSettings unchecked = {}; // in storage.cfg and replication.cfg
     friend bool operator==(const GuestStorage &, const GuestStorage &) = default;
 };
 GuestStartup startupOf(int guest, const GuestStorage &files);

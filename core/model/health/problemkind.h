@@ -32,6 +32,7 @@ enum class ProblemKind : quint8 {
 
     NodeUnreachable, // unreachable from this computer only
     ClusterUnreachable,
+    MachineUnreadable, // it accepts the login, but cannot be queried
     NodesSeparated,
     QuorumServerLost,
     NodeMaintenance,
@@ -82,6 +83,8 @@ enum class ProblemKind : quint8 {
 
     DiskFailing, // according to its SMART status
     DiskUnchecked,
+    DiskMissing, // its controller no longer lists it
+    RaidUnchecked, // a hardware array
     SystemDiskFull,
     SystemDiskReadOnly,
     StorageNearlyFull,
@@ -90,6 +93,7 @@ enum class ProblemKind : quint8 {
     ThinPoolFailed,
     RaidDegraded,
     StorageUnchecked,
+    RedundancyUnchecked, // Ceph, multipath or a database replicates by itself
     BackupFailed,
     BackupOverdue,
     NoBackupJob,
@@ -99,6 +103,7 @@ enum class ProblemKind : quint8 {
     NoFailover,
     NoHaGuest,
     FailoverUnknown,
+    SettingUnchecked,
     DesignRisk,
     OptionalDevice, // the guest would fail over without it
     MixedReleases,
