@@ -321,7 +321,7 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
 void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
                          const Problems &problems)
 {
-    if (isSettingProblem(problem))
+    if (isSettingProblem(problem) && problem.guest > 0)
         condition.guests << QString::number(problem.guest);
     else if (problem.guest > 0 && !isCheckResult(problem.kind)
              && problem.kind != ProblemKind::NoFailover) // its guest is the one to migrate
@@ -333,6 +333,9 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
             continue;
         if (effect.verdict == VerdictKind::Service || effect.verdict == VerdictKind::Data)
             condition.severity = std::max(condition.severity, effect.state);
+        // A storage may take its time to mount, but not while a guest is down for it.
+        if (problem.kind == ProblemKind::StorageInactive)
+            condition.delay = std::min(condition.delay, alertDelayOf(effect));
         if (effect.guest > 0 && !isCheckResult(effect.kind)
             && effect.kind != ProblemKind::NoFailover && !condition.guests.contains(effect.subject))
             condition.guests << effect.subject;

@@ -214,6 +214,8 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case SingleCopy:
     case NoTiebreaker:
         return isLostFailover(effect) && !usesOtherResource(effect, cause);
+    case StorageInactive:
+        return effect.kind == GuestDown && effect.needs.contains(cause.subject);
     case SavedCopy:
         return effect.kind == GuestDown && effect.guest == cause.guest;
     case NewerWrites:
@@ -260,6 +262,19 @@ bool explains(const Problem &cause, const Problem &effect)
     return waitsForDisk || (!waitsForCopy && waitsForResource(effect, cause))
         || followsFromCause(cause, effect);
 }
+
+// A user who accepted a warning has not accepted the outage that it causes later.
+void separateOutagesFromMilderAcceptances(Problems &problems)
+{
+    for (Problem &effect : problems) {
+        if (effect.verdict != VerdictKind::Service || effect.state != VerdictState::Bad
+            || effect.explainedBy.isEmpty())
+            continue;
+        const std::optional<Acceptance> &accepted = rootCauseOf(effect, problems).acceptance;
+        if (accepted && accepted->state != VerdictState::Bad)
+            effect.explainedBy.clear();
+    }
+}
 } // namespace
 
 void linkProblems(Problems &problems)
@@ -304,5 +319,6 @@ void applyAcceptances(Problems &problems, const QList<Acceptance> &acceptances,
             && rank(problem.state) <= rank(acceptance->state))
             problem.acceptance = *acceptance;
     }
+    separateOutagesFromMilderAcceptances(problems);
 }
 } // namespace Core

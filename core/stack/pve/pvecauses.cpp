@@ -24,6 +24,8 @@ namespace
 constexpr int failedMovesThatRepeat = 3;
 constexpr qint64 moveIsRetriedWithin = 300; // seconds
 constexpr qint64 temporaryStopLasts = 86'400; // seconds
+// In seconds, at most. It includes the difference between the clocks of a node and a console.
+constexpr qint64 stopsPrecedeWorkBy = 900;
 
 bool isAboutStoppedGuest(const Problem &problem)
 {
@@ -62,13 +64,22 @@ bool mayBeTemporary(const PveTask &stop, const Machine &node, const ClusterSnaps
     const PveBackupJobs *clock = freshFact(node, node.pveBackupJobs);
     if (clock && stop.ended.secsTo(clock->readAt) > temporaryStopLasts)
         return false;
-    const auto stopsGuests = [](const Job &job) {
-        return job.intent.kind == JobKind::Update || job.intent.kind == JobKind::ClusterStop
-            || job.intent.kind == JobKind::PowerFailure;
+    const auto mayBePartOf = [&stop](const QDateTime &began) {
+        return !began.isValid() || stop.ended.secsTo(began) < stopsPrecedeWorkBy;
+    };
+    const auto stopsGuests = [&mayBePartOf](const Job &job) {
+        return (job.intent.kind == JobKind::Update || job.intent.kind == JobKind::ClusterStop
+                || job.intent.kind == JobKind::PowerFailure)
+            && mayBePartOf(job.startedAt);
     };
     const ClusterKind &kind = kindOf(snapshot);
-    return kind.isInMaintenance(node.name, snapshot) || kind.unfinishedStopEvidence(node)
-        || std::ranges::any_of(jobsOf(snapshot), stopsGuests);
+    if (kind.unfinishedStopEvidence(node) || std::ranges::any_of(jobsOf(snapshot), stopsGuests))
+        return true;
+    if (!kind.isInMaintenance(node.name, snapshot))
+        return false;
+    Problem maintenance{.kind = ProblemKind::NodeMaintenance, .node = node.name};
+    kind.describeMaintenance(maintenance, snapshot);
+    return mayBePartOf(maintenance.since.value_or(Since()).at);
 }
 
 // Null unless a user has shut the guest down, and nothing is meant to start it again.
@@ -97,6 +108,22 @@ void describeShutdown(Problem &problem, const PveTask &shutdown)
     problem.nextStep = Message::tr("Start it, or turn off its option “Start at boot”");
 }
 
+// The subjects of the problems of those storages.
+QStringList inactiveStoragesOf(const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    const Machine &node = machineOf(snapshot, guest.home);
+    const GuestStorage *files = freshFact(node, node.guestStorage);
+    const PveUsage *usage = freshFact(node, node.pveUsage);
+    if (!files || !usage)
+        return {};
+    QStringList storages;
+    for (const GuestDisk &disk : startupOf(guest.id, *files).disks) {
+        if (!usage->activeStorages.contains(disk.storage))
+            storages << disk.storage + u'@' + node.name.text();
+    }
+    return storages;
+}
+
 void addGuestCause(Problem &problem, const GuestView &guest, const GuestFailure *failure,
                    const ClusterSnapshot &snapshot)
 {
@@ -107,8 +134,11 @@ void addGuestCause(Problem &problem, const GuestView &guest, const GuestFailure 
     if (failure && isFinal) {
         problem.cause = summaryOf(*failure);
         problem.consequence = Message::tr("it stays down until this is fixed");
-        if (problem.kind == ProblemKind::GuestDown)
+        // A guest that HA has given up on needs a reset too, and so keeps its own row.
+        if (problem.kind == ProblemKind::GuestDown) {
+            problem.needs = inactiveStoragesOf(guest, snapshot);
             problem.nextStep = Message::tr("Fix the reported error, then start the guest again");
+        }
     } else if (const PveTask *shutdown = finalShutdownOf(guest, snapshot)) {
         describeShutdown(problem, *shutdown);
     }

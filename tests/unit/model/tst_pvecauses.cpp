@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/health/problemlinks.h"
 #include "core/model/health/problemrows.h"
 #include "tests/testmain.h"
 #include "tests/unit/zfspair.h"
@@ -35,9 +36,8 @@ PveTasks tasksOfGuest(int guest, const QStringList &lines)
 }
 
 // 101 is outside HA, should start with pve2, and is stopped.
-ClusterSnapshot withStopped101(const QStringList &tasks)
+ClusterSnapshot withStopped101(const QStringList &tasks, PvePair pair = {})
 {
-    PvePair pair;
     pair.services = PvePair::service("vm:100", "pve1", "started");
     pair.running[1] = "";
     ClusterSnapshot snapshot = pair.snapshot();
@@ -88,6 +88,45 @@ private slots:
         QCOMPARE(down.cause.isEmpty(), cause.isEmpty());
         QVERIFY(logText(down.cause).contains(cause));
         QCOMPARE(health.service.state, isOutage ? VerdictState::Bad : VerdictState::Ok);
+    }
+
+    void aShutdownBeforeAMaintenanceIsNoPartOfIt_data()
+    {
+        QTest::addColumn<int>("secondsAgo");
+        QTest::addColumn<bool>("isOutage");
+        QTest::newRow("hours before") << 9000 << false;
+        QTest::newRow("just before") << 700 << true;
+        QTest::newRow("during") << 300 << true;
+    }
+
+    void aShutdownBeforeAMaintenanceIsNoPartOfIt()
+    {
+        QFETCH(const int, secondsAgo);
+        QFETCH(const bool, isOutage);
+        PvePair pair;
+        pair.maintenanceOf = "pve2";
+        pair.nodeStates[1] = "maintenance";
+        ClusterSnapshot snapshot = withStopped101({u"qmshutdown %1 OK"_s.arg(secondsAgo)}, pair);
+        const PveModeChange began{PvePair::at().toSecsSinceEpoch() - 600, pve2, true};
+        for (const NodeName &node : {pve1, pve2})
+            snapshot.machines[node].pveModes.value = PveModeChanges{{began}};
+        QCOMPARE(pveProblem(u"guest.down:101"_s, healthOf(snapshot)).isAdvice(), !isOutage);
+    }
+
+    void anInactiveStorageAndTheGuestThatItStopsAreOneRow()
+    {
+        ClusterSnapshot snapshot = withStopped101({u"qmstart 900 storage is not online"_s});
+        snapshot.machines[pve2].pveUsage.value = PveUsage{.activeStorages = {u"local"_s}};
+        const QString storage = u"storage.inactive:shared@pve2"_s;
+        Problems problems = healthOf(snapshot).problems;
+        const ProblemSummary together = problemSummaryOf(problems);
+        QVERIFY(!together.openRowOf(u"guest.down:101"_s));
+        QVERIFY(together.openRowOf(storage));
+        QCOMPARE(together.openRowOf(storage)->lead().state, VerdictState::Bad);
+
+        applyAcceptances(problems, {{.problem = storage, .state = VerdictState::Warning}},
+                         PvePair::at());
+        QVERIFY(problemSummaryOf(problems).openRowOf(u"guest.down:101"_s));
     }
 
     void aMigrationThatKeepsFailingIsAWarning_data()
