@@ -59,8 +59,8 @@ endif()
 target_link_options(binome_core INTERFACE LINKER:--undefined=binomeOpenSslOutlivesThreads) # base/opensslexit.h
 set_source_files_properties(config/settingkeys.cpp PROPERTIES
     COMPILE_DEFINITIONS BINOME_UPDATE_ADDRESS="${BINOME_UPDATE_ADDRESS}")
-qt_add_resources(binome_core schema PREFIX /schema BASE ${CMAKE_SOURCE_DIR}/resources/schema
-    FILES ${CMAKE_SOURCE_DIR}/resources/schema/cluster.words ${CMAKE_SOURCE_DIR}/resources/schema/corosync.words)
+file(GLOB schemas CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/schema/*.words ${CMAKE_SOURCE_DIR}/resources/schema/*.settings)
+qt_add_resources(binome_core schema PREFIX /schema BASE ${CMAKE_SOURCE_DIR}/resources/schema FILES ${schemas})
 qt_add_resources(binome_core messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/translations
     FILES ${CMAKE_SOURCE_DIR}/translations/messages.jsonl)
 file(GLOB node_scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/node/*.pl ${CMAKE_SOURCE_DIR}/resources/node/*.sh

@@ -24070,6 +24070,38 @@
         <source>Setting not checked: %1</source>
         <translation>Paramètre non vérifié&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Binôme cannot predict its effect on a failover</source>
+        <translation>Binôme ne peut pas prévoir son effet sur une bascule</translation>
+    </message>
+    <message>
+        <source>it is set in %1</source>
+        <translation>il est défini dans %1</translation>
+    </message>
+    <message>
+        <source>it is set in %1, for %2</source>
+        <translation>il est défini dans %1, pour %2</translation>
+    </message>
+    <message>
+        <source>Check it with its own tools, then accept this problem</source>
+        <translation>Vérifiez-le avec ses propres outils, puis acceptez ce problème</translation>
+    </message>
+    <message>
+        <source>Binôme does not read the state of %1, and cannot tell whether it survives the loss of a node</source>
+        <translation>Binôme ne lit pas l’état de %1, et ne peut pas dire s’il survit à la perte d’un nœud</translation>
+    </message>
+    <message>
+        <source>Binôme does not report a lost path to %1</source>
+        <translation>Binôme ne signale pas la perte d’un chemin vers %1</translation>
+    </message>
+    <message>
+        <source>the database replicates its own data, and Binôme does not read how far the copy is behind</source>
+        <translation>la base de données réplique elle-même ses données, et Binôme ne lit pas le retard de la copie</translation>
+    </message>
+    <message>
+        <source>%1 cannot fence %2 once it has failed, because the fence device %3 needs %2 to be running</source>
+        <translation>%1 ne peut pas effectuer le fencing de %2 après sa panne, car l’équipement de fencing %3 a besoin que %2 fonctionne</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

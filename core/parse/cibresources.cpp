@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/cibresources.h"
 
+#include "core/parse/serveraddress.h"
 #include "core/parse/xmltext.h"
 
 #include <QMultiMap>
@@ -53,6 +54,7 @@ public:
     PacemakerConfig result(const QMultiMap<QString, QString> &disksByDomainFile) const
     {
         PacemakerConfig config = m_config;
+        QStringList movingAddresses;
         for (auto it = config.resources.begin(); it != config.resources.end(); ++it) {
             const QMap<QString, QString> settings = settingsOf(it.key());
             if (it->agent.isEmpty())
@@ -62,12 +64,22 @@ public:
             it->allowsMigration = isCibTrue(settings.value(u"allow-migrate"_s));
             it->drbdResource = settings.value(u"drbd_resource"_s);
             it->devices = disksByDomainFile.values(settings.value(u"config"_s));
-            if (settings.contains(u"device"_s))
-                it->devices << settings.value(u"device"_s);
+            const QString device = settings.value(u"device"_s);
+            if (device.startsWith(u"/dev/"))
+                it->devices << device;
+            else
+                it->server = hostInAddress(settings.value(u"portal"_s, device));
+            if (it->agent.startsWith(u"IPaddr"))
+                movingAddresses << settings.value(u"ip"_s);
             if (it->parent.isEmpty())
                 it->promotedMax
                     = settings.value(u"promoted-max"_s, settings.value(u"master-max"_s, u"1"_s))
                           .toInt();
+        }
+        // Such a server fails over by itself, and has its own prediction.
+        for (ConfiguredResource &resource : config.resources) {
+            if (movingAddresses.contains(resource.server))
+                resource.server.clear();
         }
         return config;
     }

@@ -3,6 +3,7 @@
 #include "core/parse/corosyncconf.h"
 
 #include "core/parse/cursor.h"
+#include "core/parse/settingclasses.h"
 
 #include <algorithm>
 
@@ -80,8 +81,19 @@ void takeDevice(ClusterConfig &config, const KeyValue &pair)
         config.quorumServer->timeout = millisecondsIn(pair).value_or(QuorumServer().timeout);
 }
 
+void classifyQuorumSetting(ClusterConfig &config, const QByteArray &section, const KeyValue &pair)
+{
+    const QStringList path = QString::fromUtf8(section).split(u'/') << QString::fromUtf8(pair.key);
+    if (config.unchecked.size() < maximumRows)
+        addIfUnchecked(
+            config.unchecked,
+            {.scope = path.first(), .key = path.mid(1).join(u'.'), .value = textOf(pair)});
+}
+
 void takePair(ClusterConfig &config, const QByteArray &section, const KeyValue &pair)
 {
+    if (section == "quorum" || section.startsWith("quorum/"))
+        classifyQuorumSetting(config, section, pair);
     if (section == "totem")
         takeTotem(config, pair);
     else if (section == "nodelist/node")

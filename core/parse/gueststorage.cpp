@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/gueststorage.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/parse/guestfiles.h"
 #include "core/parse/pvesections.h"
+#include "core/parse/serveraddress.h"
 
 #include <QSet>
 
@@ -148,17 +150,36 @@ GuestStartup withPendingLines(int guest, const GuestFileSections &file)
     return {merged.disks, merged.settings.value(guest)};
 }
 
-// An iSCSI portal may have a port: "192.0.2.1:3260" or "[2001:db8::1]:3260".
-QString serverOf(const PveSection &section)
+// The first of several addresses stands for all. A volume group may be on the LUN of another
+// storage.
+QString serverOf(const PveSection &section, const QList<PveSection> &storages)
 {
-    const QString server = section.value("server");
-    const QString host = server.isEmpty() ? section.value("portal") : server;
-    if (host.startsWith(u'['))
-        return host.sliced(1).section(u']', 0, 0);
-    return host.count(u':') == 1 ? host.section(u':', 0, 0) : host;
+    const QString baseName = section.value("base").section(u':', 0, 0);
+    const PveSection *base
+        = baseName.isEmpty() ? nullptr : firstWith(storages, &PveSection::name, baseName);
+    for (const char *key : {"server", "portal", "portals", "monhost"}) {
+        if (const QStringList addresses = (base ? *base : section).list(key); !addresses.isEmpty())
+            return hostInAddress(addresses.first());
+    }
+    return {};
 }
 
-Storage storageInSection(const PveSection &section)
+// A server whose hardware address is that of a guest's network card is this guest.
+void addServerAddresses(GuestSettings &guest, const QList<GuestFileLine> &lines,
+                        const QList<KeyValue> &servers)
+{
+    for (const GuestFileLine &line : lines) {
+        if (!line.text.startsWith("net"))
+            continue;
+        const QByteArray card = line.text.toByteArray().toLower();
+        for (const KeyValue &server : servers) {
+            if (card.contains('=' + server.value.toByteArray().toLower()))
+                guest.addresses << shortenedPath(server.key);
+        }
+    }
+}
+
+Storage storageInSection(const PveSection &section, const QList<PveSection> &storages)
 {
     return {.id = section.name,
             .type = section.type,
@@ -170,7 +191,8 @@ Storage storageInSection(const PveSection &section)
             .contents
             = section.value("content").replace(u' ', u',').split(u',', Qt::SkipEmptyParts),
             .controllers = section.value("controller").remove(u' ').split(u',', Qt::SkipEmptyParts),
-            .server = serverOf(section)};
+            .server = serverOf(section, storages),
+            .path = section.value("path")};
 }
 
 void takeReplicationJobs(GuestStorage &found, const QList<PveSection> &sections)
@@ -186,6 +208,26 @@ void takeReplicationJobs(GuestStorage &found, const QList<PveSection> &sections)
         (section.value("remove_job").isEmpty() ? found.copies : found.removedCopies) << job;
     }
 }
+
+void takeSections(GuestStorage &found, const QList<PveSection> &storages,
+                  const QList<PveSection> &jobs)
+{
+    for (const PveSection &item : storages)
+        found.storages << storageInSection(item, storages);
+    takeReplicationJobs(found, jobs);
+    found.unchecked = uncheckedSettingsIn(storages, QStringLiteral("storage"))
+        + uncheckedSettingsIn(jobs, QStringLiteral("replication"));
+}
+
+// "192.0.2.9 bc:24:11:00:00:01"
+void takeServerCard(QList<KeyValue> &servers, QByteArrayView line)
+{
+    constexpr qsizetype mostServers = 100; // each is compared with every network card
+    constexpr qsizetype cardAddressSize = 17;
+    const std::optional<KeyValue> server = keyValue(line, ' ');
+    if (server && server->value.size() == cardAddressSize && servers.size() < mostServers)
+        servers << *server;
+}
 } // namespace
 
 Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
@@ -194,6 +236,7 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
         GuestStorage found;
         QList<PveSection> storages;
         QList<PveSection> copies;
+        QList<KeyValue> servers;
         QMap<int, GuestFileSections> guestFiles;
         int inSection = 0; // the guest whose first snapshot or other section has been reached
         QByteArrayView section; // the header of that section
@@ -201,6 +244,10 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
             lines.limit(found.disks.size() + found.kept.size() + found.settings.size()
                         + storages.size() + copies.size());
             Cursor cursor = lines.cursor();
+            if (cursor.skip("arp:")) {
+                takeServerCard(servers, cursor.rest());
+                continue;
+            }
             const QByteArrayView file = cursor.until(':');
             const std::optional<int> guest = guestIdOfPath(file);
             const bool isStorageFile = file == QByteArrayView("storage.cfg");
@@ -225,12 +272,12 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
             }
         }
         for (auto item = guestFiles.cbegin(); item != guestFiles.cend(); ++item) {
+            if (!servers.isEmpty() && found.settings.contains(item.key()))
+                addServerAddresses(found.settings[item.key()], item->current, servers);
             if (!item->pending.isEmpty())
                 found.pending.insert(item.key(), withPendingLines(item.key(), *item));
         }
-        for (const PveSection &item : std::as_const(storages))
-            found.storages << storageInSection(item);
-        takeReplicationJobs(found, copies);
+        takeSections(found, storages, copies);
         return found;
     });
 }

@@ -14,6 +14,16 @@ QString pathOfThinPoolDevice(QString device)
     QStringList names = device.replace(QLatin1StringView("--"), QLatin1StringView(" ")).split(u'-');
     return names.replaceInStrings(u" ", u"-").mid(0, 2).join(u'/');
 }
+
+// "nfs4 192.0.2.9 /mnt/my\040disks", with "-" for an unknown server.
+NetworkMount networkMountOf(QByteArrayView line)
+{
+    const QStringList words = QString::fromUtf8(line).split(u' ');
+    return {.mountPoint
+            = words.value(2).replace(QLatin1StringView("\\040"), QLatin1StringView(" ")),
+            .type = words.value(0),
+            .server = words.value(1) == u"-" ? QString() : words.value(1)};
+}
 } // namespace
 
 Expected<NodeStorage> parseNodeStorage(QByteArrayView text)
@@ -21,7 +31,8 @@ Expected<NodeStorage> parseNodeStorage(QByteArrayView text)
     return parsed([text] {
         NodeStorage storage;
         for (Lines lines(text); lines.nextNonBlank();) {
-            lines.limit(storage.volumes.size() + storage.arrays.size() + storage.thinPools.size());
+            lines.limit(storage.volumes.size() + storage.arrays.size() + storage.thinPools.size()
+                        + storage.mounts.size() + storage.multipathDevices.size());
             Cursor cursor = lines.cursor();
             if (cursor.skip("volume ")) {
                 storage.volumes << SystemVolume{.mountPoint = QString::fromUtf8(cursor.word()),
@@ -37,6 +48,10 @@ Expected<NodeStorage> parseNodeStorage(QByteArrayView text)
                     .path = pathOfThinPoolDevice(QString::fromUtf8(cursor.word())),
                     .dataPercent = cursor.readRequired<int>(),
                     .metadataPercent = cursor.readRequired<int>()};
+            } else if (cursor.skip("mount ")) {
+                storage.mounts << networkMountOf(cursor.rest());
+            } else if (cursor.skip("multipath ")) {
+                storage.multipathDevices << QString::fromUtf8(cursor.word());
             } else if (cursor.skip("linstor ")) {
                 storage.linstorPlugin = QString::fromUtf8(cursor.word());
             } else {

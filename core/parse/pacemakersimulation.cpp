@@ -6,6 +6,7 @@
 #include "core/parse/cibresources.h"
 #include "core/parse/cursor.h"
 #include "core/parse/pacemaker.h"
+#include "core/parse/settingclasses.h"
 #include "core/parse/xmltext.h"
 
 #include <algorithm>
@@ -176,6 +177,22 @@ QStringList deviceIdsIn(const QByteArray &listing)
     }
     return ids;
 }
+
+// "SCOPE KEY VALUE OWNER", separated by tabs.
+UncheckedSettings uncheckedCibSettings(const QByteArray &listing)
+{
+    UncheckedSettings found;
+    for (Lines lines(listing); lines.nextNonBlank();) {
+        lines.limit(found.size());
+        const QStringList fields = QString::fromUtf8(lines.line()).split(u'\t');
+        addIfUnchecked(found,
+                       {.scope = fields.value(0),
+                        .key = fields.value(1),
+                        .value = fields.value(2),
+                        .owner = fields.value(3)});
+    }
+    return found;
+}
 } // namespace
 
 Expected<PacemakerPredictions> parsePacemakerPredictions(QByteArrayView text)
@@ -231,7 +248,10 @@ Expected<PacemakerConfig> parsePacemakerConfig(QByteArrayView text)
             bodies.insert(section.kind, section.body);
         if (!bodies.contains("configuration"))
             return PacemakerConfig();
-        return readCibResources(bodies.value("configuration"), bodies.value("domain-disks"));
+        PacemakerConfig config
+            = readCibResources(bodies.value("configuration"), bodies.value("domain-disks"));
+        config.unchecked = uncheckedCibSettings(bodies.value("settings"));
+        return config;
     });
 }
 } // namespace Core

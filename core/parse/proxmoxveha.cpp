@@ -5,6 +5,7 @@
 #include "core/parse/cursor.h"
 #include "core/parse/proxmoxve.h"
 #include "core/parse/pvesections.h"
+#include "core/parse/settingclasses.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -65,7 +66,8 @@ QList<PveHaResource> haResourcesOf(const QList<PveSection> &sections)
         PveHaResource resource{.name = haServiceNameOf(section),
                                .ignored = state == u"ignored",
                                .failback = section.value("failback") != u"0",
-                               .stopped = state == u"stopped" || state == u"disabled"};
+                               .stopped = state == u"stopped" || state == u"disabled",
+                               .isBalanced = section.value("auto-rebalance") != u"0"};
         for (const PveSection &group : sections) {
             if (group.type == u"group" && group.name == section.value("group"))
                 resource.failback = !group.isTrue("nofailback");
@@ -98,6 +100,24 @@ bool balancesLoad(QByteArrayView crsLine)
     };
     return hasAnyOf("ha", {"static", "dynamic"})
         && hasAnyOf("ha-auto-rebalance", {"1", "on", "yes", "true"});
+}
+
+// "ha" and "crs" hold lists of options: "crs: ha=static,ha-rebalance-on-start=1".
+void classifyDatacenterLine(UncheckedSettings &found, QByteArrayView line)
+{
+    const std::optional<KeyValue> pair = keyValue(line);
+    if (!pair)
+        return;
+    const QString scope = QStringLiteral("datacenter");
+    const QString key = QString::fromUtf8(pair->key);
+    const QString value = QString::fromUtf8(pair->value);
+    addIfUnchecked(found, {scope, key, value});
+    if (key != u"ha" && key != u"crs")
+        return;
+    for (const QString &option : value.split(u',', Qt::SkipEmptyParts).mid(0, maximumRows))
+        addIfUnchecked(found,
+                       {scope, key + u'.' + option.section(u'=', 0, 0).trimmed(),
+                        option.section(u'=', 1).trimmed()});
 }
 
 // Returns nullopt if the file is damaged, which must not hide the state of the manager.
@@ -133,6 +153,16 @@ struct HaProbeOutput {
     QList<PveLrm> lrms;
     QStringList stoppedUnits;
     QList<ServiceName> awaitingClusterStart;
+    UncheckedSettings uncheckedInDatacenter;
+
+    void takeDatacenterLine(QByteArrayView line)
+    {
+        if (line.startsWith("ha:"))
+            datacenter = line;
+        else if (line.startsWith("crs:"))
+            scheduler = line;
+        classifyDatacenterLine(uncheckedInDatacenter, line);
+    }
 };
 
 HaProbeOutput splitHaProbeOutput(QByteArrayView text)
@@ -140,7 +170,7 @@ HaProbeOutput splitHaProbeOutput(QByteArrayView text)
     HaProbeOutput output;
     for (Lines lines(text); lines.nextNonBlank();) {
         lines.limit(output.lrms.size() + output.stoppedUnits.size()
-                    + output.awaitingClusterStart.size());
+                    + output.awaitingClusterStart.size() + output.uncheckedInDatacenter.size());
         Cursor cursor = lines.cursor();
         if (cursor.skip("now ")) {
             output.now = std::max<qint64>(cursor.readRequired<qint64>(), 0);
@@ -158,10 +188,8 @@ HaProbeOutput splitHaProbeOutput(QByteArrayView text)
             output.quorate = output.quorate || isQuorateLine(cursor);
         else if (file.startsWith("ha/"))
             output.configuration.append(cursor.rest()).append('\n');
-        else if (file == QByteArrayView("datacenter.cfg") && cursor.rest().startsWith("ha:"))
-            output.datacenter = cursor.rest();
-        else if (file == QByteArrayView("datacenter.cfg") && cursor.rest().startsWith("crs:"))
-            output.scheduler = cursor.rest();
+        else if (file == QByteArrayView("datacenter.cfg"))
+            output.takeDatacenterLine(cursor.rest());
         else if (file.startsWith("binome/paused-"))
             output.isFailbackPaused = true;
         else if (file == QByteArrayView("binome-stopped-guests"))
@@ -190,7 +218,10 @@ Expected<PveHaStatus> parseRecordedHaFiles(QByteArrayView text)
 PveHaStatus completedHaStatus(PveHaStatus status, const HaProbeOutput &output)
 {
     status.rules = parsePveHaRules(output.configuration);
-    status.resources = haResourcesOf(haSectionsOf(output.configuration));
+    const QList<PveSection> sections = haSectionsOf(output.configuration);
+    status.resources = haResourcesOf(sections);
+    status.unchecked
+        = uncheckedSettingsIn(sections, QStringLiteral("ha")) + output.uncheckedInDatacenter;
     status.lrms = output.lrms;
     status.shutdownPolicy = shutdownPolicyOf(output.datacenter);
     status.stoppedUnits = output.stoppedUnits;

@@ -3,6 +3,7 @@
 #include "core/parse/pvesections.h"
 
 #include "core/parse/cursor.h"
+#include "core/parse/settingclasses.h"
 
 #include <QRegularExpression>
 
@@ -51,5 +52,21 @@ void takeLine(QList<PveSection> &sections, QByteArrayView line)
     const QString key = sectionText(cursor.word());
     if (!sections.isEmpty())
         sections.last().values.insert(key, sectionText(withoutBlanks(cursor.rest())));
+}
+
+UncheckedSettings uncheckedSettingsIn(const QList<PveSection> &sections, const QString &scope)
+{
+    UncheckedSettings found;
+    for (const PveSection &section : sections) {
+        if (section.isTrue("disable") || found.size() >= maximumRows)
+            continue;
+        const qsizetype before = found.size();
+        addIfUnchecked(found, {scope, QStringLiteral("type"), section.type, section.name});
+        QStringList keys = found.size() == before ? section.values.keys() : QStringList();
+        keys.sort();
+        for (const QString &key : std::as_const(keys))
+            addIfUnchecked(found, {scope, key, section.values.value(key), section.name});
+    }
+    return found;
 }
 } // namespace Core

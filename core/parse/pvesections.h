@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/names.h"
+#include "core/model/facts/uncheckedsetting.h"
 
 #include <QHash>
 #include <QStringList>
@@ -24,4 +25,7 @@ struct PveSection {
 
 // Adds the next line of such a file, which is a heading or a value.
 void takeLine(QList<PveSection> &sections, QByteArrayView line);
+// Classes the type and the keys of each section that is not disabled. The keys of an unknown type
+// are not listed besides it.
+UncheckedSettings uncheckedSettingsIn(const QList<PveSection> &sections, const QString &scope);
 } // namespace Core

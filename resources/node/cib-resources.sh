@@ -7,12 +7,12 @@
 #
 # Inputs: cib
 elements='primitive|template|group|clone|master|bundle|rsc_(colocation|order|location|ticket)|resource_(set|ref)'
-settings='(promoted|master)-max|allow-migrate|drbd_resource'
+settings='(promoted|master)-max|allow-migrate|drbd_resource|portal|ip'
 lines=$(printf '%s\n' "$cib" | sed -nE "s/^ *//; s/ description=\"[^\"]*\"//
   /^<\/?($elements)[ >]/p
   /^<nvpair/!d
   / name=\"($settings)\"/p
-  / name=\"device\"/{ / value=\"\/dev\//p; }
+  / name=\"device\"/{ / value=\"(\/dev\/|\/\/[^\"@]*\"|[^\"@\/]+:\/)/p; }
   / name=\"config\"/{ / value=\"\/[^\"]*[.]xml\"/p; }")
 printf '== configuration\n<configuration>\n%s\n</configuration>\n== domain-disks\n' "$lines"
 printf '%s\n' "$lines" | sed -n '/ type="VirtualDomain"/,/^<\/primitive/{ / name="config"/s/.* value="\([^"]*\)".*/\1/p; }' |

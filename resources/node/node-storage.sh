@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Prints "volume MOUNT USED FREE rw|ro" for / and /var, "raid NAME MEMBERS" for each mdadm array,
-# "thin DEVICE DATA METADATA" for each active thin pool, and "linstor VERSION" if that plugin is installed.
+# "thin DEVICE DATA METADATA" for each active thin pool, "mount TYPE SERVER FOLDER" for each network mount,
+# "multipath NAME" for each such device, and "linstor VERSION" if that plugin is installed.
 # The figures are rounded, so that they rarely change.
 # Inputs: root
 if [ -e "$root/usr/share/perl5/PVE/Storage/Custom/LINSTORPlugin.pm" ]; then
@@ -19,11 +20,26 @@ function used(blocks, count) {
 }
 $4 == "thin-pool" && $7 ~ /^[0-9]+\/[1-9]/ { print "thin " substr($1, 1, length($1) - 1) " " used($7) " " used($6) }'
 fi
+if [ -d "$root/sys/module/dm_multipath" ]; then
+  for device in "$root"/sys/block/dm-*/dm; do
+    { read -r uuid <"$device/uuid" && read -r name <"$device/name"; } 2>/dev/null || continue
+    case $uuid in mpath-*) echo "multipath $name" ;; esac
+  done
+fi
 export root
 df -P -T -k "$root/" "$root/var" 2>/dev/null | awk '
+function server(source) {
+  if (match($4, /,addr=[^,]+/)) return substr($4, RSTART + 6, RLENGTH - 6)
+  sub(/^\/\/|^[^@:]*@/, "", source)
+  sub(/[:\/,].*/, "", source)
+  return source ~ /^[A-Za-z0-9]/ && $3 != "fuse.ceph-fuse" ? source : "-"
+}
 BEGIN {
   file = ENVIRON["root"] "/proc/mounts"
-  while ((getline <file) > 0) isReadOnly[$2] = ("," $4 ",") ~ /,(emergency_)?ro,/
+  while ((getline <file) > 0) {
+    isReadOnly[$2] = ("," $4 ",") ~ /,(emergency_)?ro,/
+    if ($3 ~ /^(nfs4?|cifs|smb3|ceph|fuse[.](sshfs|glusterfs|ceph-fuse))$/) print "mount " $3 " " server($1) " " $2
+  }
   file = ENVIRON["root"] "/proc/mdstat"
   while ((getline <file) > 0) {
     if ($2 == ":") array = $1

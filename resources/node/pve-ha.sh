@@ -4,9 +4,9 @@
 #
 # Runs in /etc/pve. Prints the state and configuration of the HA manager.
 #
-# One process reads all files: the shell's own `read` would call into pmxcfs for each byte. The rest
-# of datacenter.cfg may hold a proxy password. systemd keeps a link "$u:UNIT" for each running unit;
-# the one of pve-cluster shows that this release does so.
+# One process reads all files: the shell's own `read` would call into pmxcfs for each byte. Of most
+# lines of datacenter.cfg only the key is printed, because a value may be a proxy password. systemd keeps
+# a link "$u:UNIT" for each running unit; the one of pve-cluster shows that this release does so.
 #
 # Inputs: u
 echo "now ${BINOME_NOW:-$(date +%s)}"
@@ -20,4 +20,4 @@ for f in ha/manager_status ha/resources.cfg ha/groups.cfg ha/rules.cfg nodes/*/l
  datacenter.cfg binome-stopped-guests binome/paused-*; do
  [ -e "$f" ] && set -- "$@" "$f"
 done
-exec grep -H -E '^([{[:blank:]]|"cluster"|(ha|crs|vm|ct|group|[a-z]+-affinity):)' -- "$@"
+exec grep -H -o -E '^([{[:blank:]]|"cluster"|(ha|crs|fencing|vm|ct|group|[a-z]+-affinity):).*|^[a-z][a-z0-9_-]*:' -- "$@"

@@ -12,7 +12,7 @@ bool isShared(const Storage &storage)
         QStringLiteral("nfs"),         QStringLiteral("glusterfs"), QStringLiteral("rbd"),
         QStringLiteral("iscsi"),       QStringLiteral("sheepdog"),  QStringLiteral("cifs"),
         QStringLiteral("iscsidirect"), QStringLiteral("cephfs"),    QStringLiteral("pbs"),
-        QStringLiteral("zfs"),         QStringLiteral("drbd")};
+        QStringLiteral("zfs"),         QStringLiteral("drbd"),      QStringLiteral("nvmeof")};
     return storage.shared || types.contains(storage.type);
 }
 

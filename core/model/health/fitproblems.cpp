@@ -6,14 +6,23 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/health.h"
 #include "core/model/health/problemlinks.h"
+#include "core/model/health/uncheckedproblems.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/guestfit.h"
 #include "core/model/prediction/hardwarefit.h"
+
+#include <algorithm>
 
 namespace Core
 {
 namespace
 {
+bool isUncheckedKind(ProblemKind kind)
+{
+    using enum ProblemKind;
+    return kind == FailoverUnknown || kind == SettingUnchecked || kind == RedundancyUnchecked;
+}
+
 Problem uncheckedSettingProblem(const GuestView &guest, const Misfit &misfit, const NodeName &peer)
 {
     const QString name = longGuestName(guest.id, guest.name);
@@ -105,12 +114,14 @@ bool hasUncheckedSettings(const ClusterSnapshot &snapshot)
                 return true;
         }
     }
-    return false;
+    return std::ranges::any_of(uncheckedProblems(guests, snapshot), isSettingProblem);
 }
 
 bool isSettingProblem(const Problem &problem)
 {
-    return problem.kind == ProblemKind::FailoverUnknown && problem.guest > 0;
+    if (problem.kind == ProblemKind::FailoverUnknown)
+        return problem.guest > 0;
+    return isUncheckedKind(problem.kind) && !problem.isAdvice();
 }
 
 bool isOpenSettingProblem(const Problem &problem)
@@ -120,11 +131,16 @@ bool isOpenSettingProblem(const Problem &problem)
 
 QStringList acceptedSettingsOf(const QList<Acceptance> &acceptances, const QDateTime &now)
 {
-    const QString prefix = Problem{.kind = ProblemKind::FailoverUnknown}.code() + u':';
     QStringList settings;
     for (const Acceptance &acceptance : acceptances) {
-        if (acceptance.problem.startsWith(prefix) && isInForce(acceptance, now))
-            settings << acceptance.problem.mid(prefix.size());
+        const QString subject = acceptance.problem.section(u':', 1);
+        const ProblemKind kind = problemKindOf(acceptance.problem.section(u':', 0, 0));
+        // It was accepted while no failover depended on it.
+        const bool isForAdvice
+            = kind == ProblemKind::RedundancyUnchecked && acceptance.state == VerdictState::Ok;
+        if (isUncheckedKind(kind) && !subject.isEmpty() && !isForAdvice
+            && isInForce(acceptance, now))
+            settings << subject;
     }
     return settings;
 }
@@ -141,7 +157,9 @@ ClusterSnapshot withSettingsAccepted(ClusterSnapshot snapshot, const Problems &p
 Verdict failoverWithoutUncheckedSettings(const ClusterSnapshot &snapshot)
 {
     const auto zeroAge = [](const EvidenceRef &) { return std::chrono::milliseconds(0); };
-    const Problems problems = guestFitProblems(guestsOf(snapshot), snapshot);
+    const QList<GuestView> guests = guestsOf(snapshot);
+    const Problems problems
+        = guestFitProblems(guests, snapshot) + uncheckedProblems(guests, snapshot);
     return healthOf(withSettingsAccepted(snapshot, problems), zeroAge).nextFailure;
 }
 } // namespace Core

@@ -11,8 +11,8 @@ namespace Core
 // One problem for each unchecked setting of a running HA guest. Advice about optional devices that
 // its peer lacks, and about mixed releases.
 Problems guestFitProblems(const QList<GuestView> &guests, const ClusterSnapshot &snapshot);
-bool hasUncheckedSettings(const ClusterSnapshot &snapshot); // of any guest, even a stopped one
-bool isSettingProblem(const Problem &problem);
+bool hasUncheckedSettings(const ClusterSnapshot &snapshot); // even of a stopped guest
+bool isSettingProblem(const Problem &problem); // of a guest or the cluster; a user must check it
 bool isOpenSettingProblem(const Problem &problem); // not accepted, so Failover is unknown
 // The value for ClusterSnapshot::acceptedSettings.
 QStringList acceptedSettingsOf(const QList<Acceptance> &acceptances, const QDateTime &now);

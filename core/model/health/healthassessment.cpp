@@ -25,6 +25,7 @@
 #include "core/model/health/roleadvice.h"
 #include "core/model/health/savedwrites.h"
 #include "core/model/health/storageproblems.h"
+#include "core/model/health/uncheckedproblems.h"
 #include "core/model/health/unconfirmedproblems.h"
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
@@ -48,6 +49,7 @@ HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
     if (std::ranges::any_of(m_fitProblems, isOpenSettingProblem))
         m_failuresIfAccepted = predictSingleFailures(withSettingsAccepted(snapshot, m_fitProblems),
                                                      m_replication, m_guests);
+    m_fitProblems << uncheckedProblems(m_guests, snapshot); // they change no prediction
     findOtherProblems(snapshot);
 }
 

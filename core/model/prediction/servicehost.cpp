@@ -11,12 +11,6 @@ namespace Core
 {
 namespace
 {
-// Each node has its own.
-bool isLoopbackServer(const QString &server)
-{
-    return server.startsWith(u"127.") || server == u"::1" || server == u"localhost";
-}
-
 bool isNameOrLinkOf(const NodeName &node, const QString &server, const ClusterSnapshot &snapshot)
 {
     const ConfiguredNode *configured = snapshot.configuration
@@ -41,12 +35,20 @@ int runningGuestWith(const QString &address, const Machine &node)
         return 0;
     const QMap<int, GuestSettings> &guests = node.guestStorage.value->settings;
     for (auto guest = guests.cbegin(); guest != guests.cend(); ++guest) {
-        if (guest->addresses.contains(address) && node.running.value->ids.contains(guest.key()))
+        const bool isNamed = !guest->name.isEmpty()
+            && guest->name.text().compare(address, Qt::CaseInsensitive) == 0;
+        if ((isNamed || guest->addresses.contains(address))
+            && node.running.value->ids.contains(guest.key()))
             return guest.key();
     }
     return 0;
 }
 } // namespace
+
+bool isLoopbackServer(const QString &server)
+{
+    return server.startsWith(u"127.") || server == u"::1" || server == u"localhost";
+}
 
 Message ServiceHost::text() const
 {
@@ -76,8 +78,16 @@ std::optional<ServiceHost> hostOfServer(const QString &server, const ClusterSnap
 
 std::optional<ServiceHost> hostOfQuorumServer(const ClusterSnapshot &snapshot)
 {
-    if (!snapshot.configuration || !snapshot.configuration->quorumServer)
+    if (!snapshot.configuration)
         return std::nullopt;
-    return hostOfServer(snapshot.configuration->quorumServer->host, snapshot);
+    const std::optional<QuorumServer> &server = snapshot.configuration->quorumServer;
+    if (server)
+        return hostOfServer(server->host, snapshot);
+    // Only the profile names the server of a quorum disk.
+    for (const Machine &machine : snapshot.machines) {
+        if (machine.kind == MachineKind::QuorumServer)
+            return hostOfServer(machine.address, snapshot);
+    }
+    return std::nullopt;
 }
 } // namespace Core

@@ -16,6 +16,7 @@ struct ServiceHost {
     Message text() const; // "pve1", or "guest 200 on pve1"
 };
 
+bool isLoopbackServer(const QString &server); // each node has its own
 // `server` is a name or an address. Returns nullopt if no node or running guest is known to have
 // it.
 std::optional<ServiceHost> hostOfServer(const QString &server, const ClusterSnapshot &snapshot);

@@ -95,7 +95,7 @@ bool mayUseResource(const GuestView &guest, const ReplicationView &copy,
 } // namespace
 
 Takeover::Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView> &copies)
-    : m_snapshot(snapshot), m_copies(copies)
+    : m_snapshot(snapshot), m_copies(copies), m_servers(snapshot)
 {
     const QString byResource = QStringLiteral("/dev/drbd/by-res/");
     for (qsizetype i = 0; i < copies.size(); ++i) {
@@ -114,11 +114,8 @@ Takeover::Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView>
         return;
     m_files = &files.front().reported;
     m_filesEvidence = files.front().evidence;
-    for (const Storage &storage : m_files->storages) {
+    for (const Storage &storage : m_files->storages)
         m_storages.insert(storage.id, storage);
-        if (const std::optional<ServiceHost> host = hostOfServer(storage.server, snapshot))
-            m_storageHosts.insert(storage.id, *host);
-    }
     for (const GuestDisk &disk : m_files->disks)
         m_disks[disk.guest] << disk;
 }
@@ -363,29 +360,7 @@ std::optional<GuestFate> Takeover::effectOfPeerLossOn(const GuestView &guest) co
 std::optional<GuestFate> Takeover::effectOfServerLossOn(const GuestView &guest,
                                                         const NodeName &lost) const
 {
-    for (const GuestDisk &disk :
-         m_storageHosts.isEmpty() ? QList<GuestDisk>() : m_disks.value(guest.id)) {
-        const auto host = m_storageHosts.constFind(disk.storage);
-        // A running guest does not stop for its CD image.
-        if (host == m_storageHosts.cend() || host->node != lost
-            || (disk.volume.startsWith(u"iso/") && !guest.hosts.contains(lost)))
-            continue;
-        const std::optional<GuestView> server
-            = host->guest > 0 ? guestWithId(host->guest, m_snapshot) : std::nullopt;
-        const bool mayReturn = host->mayMove || (server && server->highlyAvailable);
-        const QList<Argument> names{disk.storage, MessageList{host->text()}};
-        return GuestFate{
-            .fate = mayReturn ? Fate::Unknown : Fate::StaysDown,
-            .why = mayReturn
-                ? Message::tr("storage %1 is served by %2, and its own failover is not checked",
-                              names)
-                : Message::tr("storage %1 is served by %2, and is lost with that node", names),
-            .rule = QStringLiteral("rule 20"),
-            .evidence = {m_filesEvidence},
-            .steps = Message::tr("Move its disks to a storage that depends on neither node, or to "
-                                 "a replicated one")};
-    }
-    return std::nullopt;
+    return m_servers.effectOfLossOn(guest, lost);
 }
 
 GuestFate Takeover::checkStartOn(const NodeName &to, const GuestView &guest) const

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/model/health/health.h"
-#include "core/model/prediction/servicehost.h"
+#include "core/model/prediction/storageservers.h"
 
 #include <QHash>
 
@@ -53,6 +53,7 @@ private:
 
     const ClusterSnapshot &m_snapshot;
     const QList<ReplicationView> m_copies;
+    const StorageServers m_servers;
     const GuestStorage *m_files = nullptr;
     EvidenceRef m_filesEvidence;
     QHash<ResourceName, QDateTime> m_apartSince; // by volume
@@ -61,7 +62,6 @@ private:
     QHash<QString, qsizetype> m_groups;
     QHash<QString, EvidenceRef> m_groupEvidence;
     QHash<QString, Storage> m_storages;
-    QHash<QString, ServiceHost> m_storageHosts; // by storage; only those within the cluster
     QHash<int, QList<GuestDisk>> m_disks;
 };
 } // namespace Core

@@ -23,8 +23,9 @@ class FencingPath
 {
 public:
     FencingPath(NodeName victim, const Machine &by, const PacemakerStatus &status,
-                const PacemakerFencer &fencer)
-        : m_victim(std::move(victim)), m_by(by), m_status(status), m_fencer(fencer)
+                const PacemakerFencer &fencer, const ClusterSnapshot &snapshot)
+        : m_victim(std::move(victim)), m_by(by), m_status(status), m_fencer(fencer),
+          m_snapshot(snapshot)
     {
     }
 
@@ -51,7 +52,8 @@ public:
     QList<StonithDevice> workingDevices(QList<StonithDevice> devices, bool isBmcAlsoLost) const
     {
         devices.removeIf([&](const StonithDevice &device) {
-            return (isBmcAlsoLost && usesBmc(device)) || !isHealthy(device);
+            return (isBmcAlsoLost && usesBmc(device)) || !isHealthy(device)
+                || failsWithVictim(device);
         });
         for (const QStringList &level : effectiveLevels(devices)) {
             QList<StonithDevice> used = devices;
@@ -64,6 +66,11 @@ public:
                 return used;
         }
         return {};
+    }
+
+    bool failsWithVictim(const StonithDevice &device) const
+    {
+        return failsWithNode(device, m_victim, m_snapshot);
     }
 
     bool pointsAtOwnBmc(const StonithDevice &device) const
@@ -119,6 +126,7 @@ private:
     const Machine &m_by;
     const PacemakerStatus &m_status;
     const PacemakerFencer &m_fencer;
+    const ClusterSnapshot &m_snapshot;
 };
 
 struct FencingAnswer {
@@ -168,6 +176,14 @@ FencingAnswer evaluateFenceDevices(const FencingPath &path, const PacemakerFence
                 QT_TRANSLATE_NOOP("Core", "%1 waits until the SBD watchdog has reset %2")};
     if (eligible->isEmpty())
         return {VerdictState::Warning, QT_TRANSLATE_NOOP("Core", "%1 has no fence device for %2")};
+    if (const StonithDevice *lost = firstOf(*eligible, [&path](const StonithDevice &device) {
+            return path.failsWithVictim(device);
+        }))
+        return {VerdictState::Warning,
+                QT_TRANSLATE_NOOP("Core",
+                                  "%1 cannot fence %2 once it has failed, because the fence device "
+                                  "%3 needs %2 to be running"),
+                lost->id};
     return cannotFenceResult();
 }
 
@@ -187,7 +203,8 @@ FencingAnswer evaluateWithoutFencer(const NodeName &by, const PacemakerStatus &s
 }
 
 FencingAnswer evaluatePacemakerFencing(const NodeName &victim, bool isBmcAlsoLost,
-                                       const Machine &by, const PacemakerStatus &status)
+                                       const Machine &by, const PacemakerStatus &status,
+                                       const ClusterSnapshot &snapshot)
 {
     if (!status.options.fencing)
         return {};
@@ -204,14 +221,16 @@ FencingAnswer evaluatePacemakerFencing(const NodeName &victim, bool isBmcAlsoLos
     const PacemakerFencer *fencer = freshFact(by, by.pacemakerFencer);
     if (!fencer)
         return evaluateWithoutFencer(by.name, status);
-    return evaluateFenceDevices(FencingPath(victim, by, status, *fencer), *fencer, isBmcAlsoLost);
+    return evaluateFenceDevices(FencingPath(victim, by, status, *fencer, snapshot), *fencer,
+                                isBmcAlsoLost);
 }
 
 SbdFence sbdFenceOf(const NodeName &victim, bool isBmcAlsoLost, const Machine &by,
-                    const PacemakerStatus &status, const PacemakerFencer &fencer)
+                    const PacemakerStatus &status, const PacemakerFencer &fencer,
+                    const ClusterSnapshot &snapshot)
 {
     constexpr double defaultTimeout = 60;
-    const FencingPath path(victim, by, status, fencer);
+    const FencingPath path(victim, by, status, fencer, snapshot);
     const QList<StonithDevice> used
         = path.workingDevices(path.eligible().value_or(QList<StonithDevice>()), isBmcAlsoLost);
     SbdFence fence{.victim = victim, .by = by.name};
@@ -253,7 +272,7 @@ std::optional<DelayRange> fencingDelayOf(const NodeName &victim, const ClusterSn
     const PacemakerFencer *fencer = freshFact(by, by.pacemakerFencer);
     if (!status || !fencer)
         return std::nullopt;
-    const FencingPath path(victim, by, *status, *fencer);
+    const FencingPath path(victim, by, *status, *fencer, snapshot);
     // The priority delay depends on the resources that each node runs by then.
     DelayRange range{.most = secondsOf(fencer->priorityDelay, victim)};
     for (const StonithDevice &device :
@@ -280,14 +299,15 @@ Consequence pacemakerFencing(const NodeName &victim, bool isBmcAlsoLost, const N
     const Machine &machine = machineOf(snapshot, by);
     const PacemakerStatus *status = pacemakerStatusOn(by, snapshot);
     const FencingAnswer answer = status
-        ? evaluatePacemakerFencing(victim, isBmcAlsoLost, machine, *status)
+        ? evaluatePacemakerFencing(victim, isBmcAlsoLost, machine, *status, snapshot)
         : FencingAnswer();
     Consequence result
         = fencingResult(answer.state, answer.text, {by.text(), victim.text(), answer.devices},
                         machine.pacemaker.evidence);
     const PacemakerFencer *fencer = freshFact(machine, machine.pacemakerFencer);
     if (status && fencer && answer.state == VerdictState::Ok)
-        result = sbdObstacle(sbdFenceOf(victim, isBmcAlsoLost, machine, *status, *fencer), snapshot)
+        result = sbdObstacle(sbdFenceOf(victim, isBmcAlsoLost, machine, *status, *fencer, snapshot),
+                             snapshot)
                      .value_or(result);
     if (machine.pacemakerFencer.known())
         result.evidence << machine.pacemakerFencer.evidence;

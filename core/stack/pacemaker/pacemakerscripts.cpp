@@ -3,6 +3,7 @@
 #include "core/stack/pacemaker/pacemakerscripts.h"
 
 #include "core/base/nodescript.h"
+#include "core/parse/settingclasses.h"
 
 namespace Core
 {
@@ -43,6 +44,16 @@ QByteArray selfVariableScript(const NodeName &self)
     return "self=" + quoted(self.text()) + '\n';
 }
 
+QByteArray cibSettingsScript()
+{
+    QStringList valued;
+    for (const char *scope :
+         {"cluster-option", "meta-attribute", "operation-option", "fence-parameter"})
+        valued << keysClassedByValue(QString::fromLatin1(scope));
+    return "valued=" + quoted(valued.join(u' ')) + '\n'
+        + nodeScript(QStringLiteral("cib-settings.sh")).toUtf8();
+}
+
 QString commandLineOf(const QList<Command> &commands)
 {
     QByteArrayList lines;
@@ -62,7 +73,8 @@ QByteArray fencerScript(const NodeName &self)
 {
     return selfVariableScript(self)
         + "set -f\ncib=$(cibadmin --query --scope configuration) || exit\n" + fencingConfigQuery
-        + nodeScript(QStringLiteral("cib-resources.sh")).toUtf8() + fencerQueries;
+        + nodeScript(QStringLiteral("cib-resources.sh")).toUtf8() + cibSettingsScript()
+        + fencerQueries;
 }
 
 QByteArray fenceDevicesScript()

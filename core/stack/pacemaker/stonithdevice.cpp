@@ -3,6 +3,7 @@
 #include "core/stack/pacemaker/stonithdevice.h"
 
 #include "core/clusterconf/fenceagents.h"
+#include "core/model/prediction/servicehost.h"
 
 #include <QRegularExpression>
 
@@ -24,6 +25,17 @@ bool isAuxiliary(const StonithDevice &device)
 QString addressOf(const StonithDevice &device)
 {
     return device.parameters.value(u"ip"_s, device.parameters.value(u"ipaddr"_s));
+}
+
+// A BMC may share the address of its node, and still works without it.
+bool failsWithNode(const StonithDevice &device, const NodeName &node,
+                   const ClusterSnapshot &snapshot)
+{
+    if (device.agent == u"ssh" || device.agent == u"external/ssh" || device.agent == u"fence_ssh")
+        return true;
+    const std::optional<ServiceHost> host
+        = usesBmc(device) ? std::nullopt : hostOfServer(addressOf(device), snapshot);
+    return host && host->node == node;
 }
 
 std::optional<bool> listsHost(const StonithDevice &device, const NodeName &node)
