@@ -24102,6 +24102,22 @@
         <source>%1 cannot fence %2 once it has failed, because the fence device %3 needs %2 to be running</source>
         <translation>%1 ne peut pas effectuer le fencing de %2 après sa panne, car l’équipement de fencing %3 a besoin que %2 fonctionne</translation>
     </message>
+    <message>
+        <source>not replicating, DRBD is stopped on %1</source>
+        <translation>pas de réplication, DRBD est arrêté sur %1</translation>
+    </message>
+    <message>
+        <source>%1 has the only current copy, and DRBD is stopped there</source>
+        <translation>%1 a la seule copie à jour, et DRBD y est arrêté</translation>
+    </message>
+    <message>
+        <source>%1 may have the only current copy, and DRBD is stopped there</source>
+        <translation>%1 a peut-être la seule copie à jour, et DRBD y est arrêté</translation>
+    </message>
+    <message>
+        <source>%1 is at least %2 behind, and DRBD is stopped there</source>
+        <translation>%1 a au moins %2 de retard, et DRBD y est arrêté</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

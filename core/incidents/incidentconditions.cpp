@@ -126,6 +126,10 @@ IncidentCondition replicationCondition(const Problem &problem, const ClusterView
         lost.subject = resourceNamesOf(view.apart);
         lost.mayBeSideEffect = true;
         lost.cause = {first.reason, causeEvidenceFrom(first.reason, first.evidence)};
+        if (!problem.cause.isEmpty()) {
+            lost.cause.text = problem.cause;
+            lost.cause.detail = CauseDetail::Stated;
+        }
     }
     return lost;
 }

@@ -259,7 +259,11 @@ bool explains(const Problem &cause, const Problem &effect)
         && effect.kind == ProblemKind::GuestDown && effect.resource == cause.resource;
     // Its DRBD clone is stopped for the same reason, and that problem would hide the way out.
     const bool waitsForCopy = effect.kind == ProblemKind::GuestDown && !effect.resource.isEmpty();
-    return waitsForDisk || (!waitsForCopy && waitsForResource(effect, cause))
+    // The failed instance is there only until Pacemaker has stopped it, and the interruption stays.
+    const bool isItsAgent = cause.kind == ProblemKind::ReplicationInterrupted
+        && effect.kind == ProblemKind::ResourceFailed && effect.state == VerdictState::Warning
+        && cause.needs.contains(effect.subject);
+    return waitsForDisk || isItsAgent || (!waitsForCopy && waitsForResource(effect, cause))
         || followsFromCause(cause, effect);
 }
 

@@ -170,9 +170,24 @@ NodeName interruptedResyncTarget(const Side &side, const NodeName &absent)
     return side.resource->peers.value(0).disk == DiskState::Inconsistent ? absent : NodeName();
 }
 
-// One side is unreachable, so the evidence comes from the other side only.
-void assessOneSide(ReplicationView &view, const Side &side, const NodeName &absent)
+// The other node answers, but does not have the resource up.
+void assessStoppedPeer(ReplicationView &view, const Side &side, const NodeName &stopped)
 {
+    const char *text = QT_TRANSLATE_NOOP("Core", "not replicating, DRBD is stopped on %1");
+    if (view.copies.isNewerOn(stopped))
+        text = QT_TRANSLATE_NOOP("Core", "%1 has the only current copy, and DRBD is stopped there");
+    else if (side.resource->disk == DiskState::Consistent)
+        text = QT_TRANSLATE_NOOP("Core",
+                                 "%1 may have the only current copy, and DRBD is stopped there");
+    else if (side.outOfSync().value > 0 && view.copies.isOlderOn(stopped))
+        text = QT_TRANSLATE_NOOP("Core", "%1 is at least %2 behind, and DRBD is stopped there");
+    setReplicationVerdict(view, VerdictState::Warning, text, {stopped.text(), side.outOfSync()});
+}
+
+// One side is absent, so the evidence comes from the other side only.
+void assessOneSide(ReplicationView &view, const Side &side, const Machine &other)
+{
+    const NodeName &absent = other.name;
     if (isConnected(side.connection())) {
         setReplicationVerdict(view, VerdictState::Unknown,
                               QT_TRANSLATE_NOOP("Core", "%1 reports %2, %3 is unreachable"),
@@ -186,6 +201,8 @@ void assessOneSide(ReplicationView &view, const Side &side, const NodeName &abse
             view, VerdictState::Warning,
             QT_TRANSLATE_NOOP("Core", "%1 has a new system, without this resource"),
             {absent.text()});
+    } else if (freshFact(other, other.drbd)) {
+        assessStoppedPeer(view, side, absent);
     } else if (view.copies.isNewerOn(absent)) {
         setReplicationVerdict(
             view, VerdictState::Warning,
@@ -236,9 +253,10 @@ void assessBothSides(ReplicationView &view, const Side &a, const Side &b, const 
     }
 }
 
-void assessSides(ReplicationView &view, const Sides &sides, const NodeName &absent,
+void assessSides(ReplicationView &view, const Sides &sides, const Machine &other,
                  const Apart &apart)
 {
+    const NodeName &absent = other.name;
     if (sides.isEmpty()) {
         setReplicationVerdict(view, VerdictState::Unknown,
                               QT_TRANSLATE_NOOP("Core", "no node with this resource is reachable"),
@@ -246,7 +264,7 @@ void assessSides(ReplicationView &view, const Sides &sides, const NodeName &abse
     } else if (assessDiskStates(view, sides) || assessResync(view, sides, absent)) {
         return;
     } else if (sides.size() == 1) {
-        assessOneSide(view, sides.first(), absent);
+        assessOneSide(view, sides.first(), other);
         if (sides.first().connection() == DrbdConnection::StandAlone)
             assessSplitBrain(view, sides.first(), absent, apart);
     } else {
@@ -287,7 +305,7 @@ QList<ReplicationView> replicationOf(const ClusterSnapshot &snapshot)
                 absent = node;
         }
         view.copies = compareCopies(view, apart.value(view.name), snapshot);
-        assessSides(view, fresh, absent, apart.value(view.name));
+        assessSides(view, fresh, machineOf(snapshot, absent), apart.value(view.name));
     }
     return views.values();
 }

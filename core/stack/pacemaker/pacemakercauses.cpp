@@ -4,6 +4,7 @@
 
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/pacemakersimulation.h"
 
 #include <algorithm>
 
@@ -120,6 +121,26 @@ void addPacemakerCauses(Problems &problems, const PacemakerStatus &status)
         }
         if (!problem.cause.isEmpty() && problem.kind == ProblemKind::GuestDown)
             problem.consequence = Message::tr("it stays down until this is fixed");
+    }
+}
+
+void addDrbdAgentCauses(Problems &problems, const PacemakerStatus &status,
+                        const PacemakerConfig &config)
+{
+    for (Problem &problem : problems) {
+        if (problem.kind != ProblemKind::ReplicationInterrupted)
+            continue;
+        Primitives agents = status.resources;
+        agents.removeIf([&](const PacemakerResource &resource) {
+            return config.resources.value(baseId(resource.id)).drbdResource
+                != problem.resource.text();
+        });
+        const Message failures = failedOperationsText(agents, status);
+        if (failures.isEmpty() || problem.resource.isEmpty())
+            continue;
+        problem.cause = failures;
+        problem.needs << displayName(agents.first());
+        problem.nextStep = Message::tr("Fix the cause, then clean up the failures");
     }
 }
 } // namespace Core

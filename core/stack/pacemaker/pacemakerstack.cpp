@@ -4,6 +4,7 @@
 
 #include "core/clusterconf/fencedevicebmcs.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/pacemakerdependencies.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/pacemakersimulation.h"
@@ -283,8 +284,12 @@ void PacemakerStack::addCauses(Problems &problems, const QList<GuestView> &,
                                const ClusterSnapshot &snapshot) const
 {
     EvidenceRef evidence;
-    if (const PacemakerStatus *status = authoritativeStatus(snapshot, evidence))
-        addPacemakerCauses(problems, *status);
+    const PacemakerStatus *status = authoritativeStatus(snapshot, evidence);
+    if (!status)
+        return;
+    addPacemakerCauses(problems, *status);
+    if (const PacemakerConfig *config = pacemakerConfigOf(snapshot))
+        addDrbdAgentCauses(problems, *status, *config);
 }
 
 Verdict PacemakerStack::okServiceVerdict(const Verdict &ofGuests,

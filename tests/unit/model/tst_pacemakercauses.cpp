@@ -125,6 +125,44 @@ private slots:
                  isCause);
     }
 
+    void aFailedStartOfDrbdIsOneRowWithItsCause_data()
+    {
+        QTest::addColumn<bool>("isStillListed");
+        QTest::newRow("before Pacemaker has stopped it") << true;
+        QTest::newRow("afterwards") << false;
+    }
+
+    void aFailedStartOfDrbdIsOneRowWithItsCause()
+    {
+        QFETCH(const bool, isStillListed);
+        Outputs outputs = CablePair::outputsWith(Cable::Connected);
+        const QByteArray connected = "0: cs:Connected ro:Primary/Primary ds:UpToDate/UpToDate C r";
+        outputs.byNode[n2][u"drbd"_s].replace(
+            connected, "0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/Outdated C r");
+        QByteArray &onN1 = outputs.byNode[n1][u"drbd"_s];
+        onN1.remove(onN1.indexOf(" 0: "), onN1.indexOf(" 1: ") - onN1.indexOf(" 0: "));
+        const ClusterSnapshot snapshot
+            = withStatusChange(outputs.snapshot(), [&](PacemakerStatus &status) {
+                  PacemakerResource *agent = firstOf(status.resources, [](const auto &resource) {
+                      return resource.id == u"drbd-vm1" && resource.nodes.contains(n1);
+                  });
+                  agent->failed = isStillListed;
+                  agent->role = isStillListed ? PacemakerRole::Unpromoted : PacemakerRole::Stopped;
+                  agent->nodes.resize(isStillListed ? 1 : 0);
+                  status.failures << PacemakerFailure{u"drbd-vm1"_s, u"start"_s, n1, u"no disk"_s};
+                  status.failCounts << PacemakerFailCount{u"drbd-vm1"_s, n1, 3, 3};
+              });
+        QStringList rows;
+        for (const ProblemRow &row : problemRowsOf(healthOf(snapshot).problems)) {
+            const Problem lead = row.lead();
+            if (row.needsAttention() && lead.state != VerdictState::Unknown)
+                rows << logText(lead.title) + u" / "_s + logText(lead.cause);
+        }
+        QCOMPARE(rows.join(u'\n'),
+                 u"vm1: not replicating, DRBD is stopped on n1 / "
+                 u"Failed action: start of drbd-vm1 on n1 (no disk)"_s);
+    }
+
     void anUnmanagedResourceSaysWhyItStaysStopped()
     {
         const ClusterSnapshot snapshot = withStoppedVm2("false").snapshot();
