@@ -17103,10 +17103,6 @@
         <translation>aucune autre VM ne quitte %1</translation>
     </message>
     <message>
-        <source>this action is complete</source>
-        <translation>cette action est terminée</translation>
-    </message>
-    <message>
         <source>%1 is in the cluster and can run guests</source>
         <translation>%1 est dans le cluster et peut héberger des VM</translation>
     </message>
@@ -24117,6 +24113,10 @@
     <message>
         <source>%1 is at least %2 behind, and DRBD is stopped there</source>
         <translation>%1 a au moins %2 de retard, et DRBD y est arrêté</translation>
+    </message>
+    <message>
+        <source>the end of this action</source>
+        <translation>la fin de cette action</translation>
     </message>
 </context>
 <context>

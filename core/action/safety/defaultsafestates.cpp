@@ -93,7 +93,7 @@ DefaultSafeState defaultSafeState(const ActionPlan &plan, const ClusterSnapshot 
     case VerbSafeState::Completed:
         break;
     }
-    return {safeStateWithRemedy(Message::tr("this action is complete"), verb, snapshot)};
+    return {safeStateWithRemedy(Message::tr("the end of this action"), verb, snapshot)};
 }
 
 void declareSafeState(Step &step, const DefaultSafeState &fallback)
