@@ -7,10 +7,29 @@
 #include "core/session/loginprompts.h"
 #include "core/session/peerroute.h"
 #include "core/session/sshaliases.h"
+#include "core/transport/sshdestination.h"
 #include "core/transport/sshlookup.h"
 
 namespace Core
 {
+namespace
+{
+// Empty if the route needs no comment.
+Message routeNote(const ProfileMachine &peer, PeerRoute::Result result, const NodeName &first)
+{
+    if (result == PeerRoute::Result::NoResponse)
+        return Message::tr("%1 did not respond at any of its addresses. If it is running, check "
+                           "that %2 is the right one.",
+                           {peer.name.text(), peer.address});
+    if (peer.jumpHost.isEmpty() || peer.jumpHost != first.text())
+        return {};
+    return Message::tr("%1 is reachable only through %2, so Binôme will lose both "
+                       "nodes if %2 fails. If %1 has "
+                       "another address, enter it and clear the jump host.",
+                       {peer.name.text(), first.text()});
+}
+} // namespace
+
 struct ClusterFinder::Search {
     Search(const ProfileMachine &machine, const SharedSecrets &secretCache)
         : entered(machine), prompts(keychain, secretCache)
@@ -92,32 +111,42 @@ void ClusterFinder::findRoutes(const DiscoveredNode &knowledge)
     m_search->discovery = discovery;
     m_search->session->disconnect(this); // a lost connection no longer matters
     const bool simulated = !knowledge.roots.isEmpty();
-    for (const ProfileMachine &machine : discovery.profile.machines) {
-        if (simulated || machine.kind != ProfileMachineKind::Node || machine.name == knowledge.self)
+    const ProfileMachine &first = m_search->first;
+    const QString jumpHost = knowledge.self.isEmpty()
+        ? SshDestination{first.user, m_search->entered.address, first.port}.text()
+        : knowledge.self.text();
+    for (const ConfiguredNode &node : knowledge.configuration.nodes) {
+        if (simulated || node.name == knowledge.self)
             continue;
+        const PeerRoute::Request request{
+            .entered = m_search->entered,
+            .profile = discovery.profile,
+            .first = knowledge.self,
+            .peer = *findMachineByName(discovery.profile.machines, node.name.text()),
+            .hostName = likelyHostNameOf(node.name, knowledge),
+            .addresses = peerAddresses(node, first, knowledge),
+            .jumpHost = jumpHost,
+            .clusterAddress = knowledge.addresses.value(
+                node.name, node.address.isEmpty() ? node.name.text() : node.address)};
         m_search->routes.push_back(std::make_unique<PeerRoute>(
-            PeerRoute::Request{m_search->entered, discovery.profile, knowledge.self, machine},
-            m_search->keychain, m_secretCache,
-            [this, first = knowledge.self](const ProfileMachine &peer) {
-                takeRoute(first, peer);
+            request, m_search->keychain, m_secretCache,
+            [this, self = knowledge.self](const ProfileMachine &peer, PeerRoute::Result result) {
+                takeRoute(peer, routeNote(peer, result, self));
             }));
     }
     if (m_search->routes.empty())
         finish(discovery);
 }
 
-void ClusterFinder::takeRoute(const NodeName &first, const ProfileMachine &peer)
+void ClusterFinder::takeRoute(const ProfileMachine &peer, const Message &note)
 {
     Discovery &discovery = m_search->discovery;
     for (ProfileMachine &machine : discovery.profile.machines) {
         if (machine.name == peer.name)
             machine = peer;
     }
-    if (!peer.jumpHost.isEmpty() && peer.jumpHost == first.text())
-        discovery.notes << Message::tr("%1 is reachable only through %2, so Binôme will lose both "
-                                       "nodes if %2 fails. If %1 has "
-                                       "another address, enter it and clear the jump host.",
-                                       {peer.name.text(), first.text()});
+    if (!note.isEmpty())
+        discovery.notes << note;
     if (++m_search->routesFound < m_search->routes.size())
         return;
     // Queued: finishing deletes the route that is calling.

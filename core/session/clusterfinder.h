@@ -36,7 +36,7 @@ private:
     void connectTo(const ProfileMachine &first);
     void runDiscovery();
     void findRoutes(const DiscoveredNode &knowledge);
-    void takeRoute(const NodeName &first, const ProfileMachine &peer);
+    void takeRoute(const ProfileMachine &peer, const Message &note);
     void finish(const Expected<Discovery> &discovery);
 
     const SharedSecrets m_secretCache;

@@ -4,6 +4,8 @@
 
 #include "core/setup/survey.h"
 
+#include <algorithm>
+
 namespace Core
 {
 namespace
@@ -11,6 +13,10 @@ namespace
 // Each section of the output ends with a line that no tool prints, so truncation is detected.
 constexpr auto sectionEndMarker = "\n--binome-end-of-answer--\n";
 constexpr int maxConfigBytes = 1024 * 1024;
+constexpr qsizetype mostPeerAddresses = 8;
+
+// The sections that precede those of the stacks.
+enum DiscoverySection : quint8 { OwnHostName, LabRoots, HostsFile, OwnAddresses, FirstOfStacks };
 
 QByteArrayList splitDiscoveryOutput(const QByteArray &output)
 {
@@ -21,19 +27,35 @@ QByteArrayList splitDiscoveryOutput(const QByteArray &output)
     return answers;
 }
 
-// A cluster accepts a node name with or without its domain, on either side of the comparison. Host
-// names are case-insensitive.
-NodeName findOwnNodeName(const ClusterConfig &config, const QString &hostName)
+// The name of the only node that passes the test, or else an empty name.
+template <typename Test> NodeName onlyNodeThat(const ClusterConfig &config, const Test &test)
 {
-    const auto label = [](const QString &name) { return name.section(u'.', 0, 0).toLower(); };
-    QList<NodeName> alike;
-    for (const ConfiguredNode &node : config.nodes) {
-        if (node.name.text() == hostName)
-            return node.name;
-        if (label(node.name.text()) == label(hostName))
-            alike << node.name;
+    if (std::ranges::count_if(config.nodes, test) != 1)
+        return {};
+    return std::ranges::find_if(config.nodes, test)->name;
+}
+
+// A stopped cluster names no node. The host name and the addresses then decide, as they do when
+// corosync or cman starts.
+NodeName findOwnNodeName(const DiscoveredNode &machine)
+{
+    const auto withName = [&machine](const QString &name) {
+        const NodeName exact = onlyNodeThat(machine.configuration, [&](const ConfiguredNode &node) {
+            return node.name.text() == name;
+        });
+        if (!exact.isEmpty())
+            return exact;
+        return onlyNodeThat(machine.configuration, [&](const ConfiguredNode &node) {
+            return isSameHostName(node.name.text(), name);
+        });
+    };
+    for (const QString &name : {machine.self.text(), machine.hostName}) {
+        if (const NodeName found = withName(name); !found.isEmpty())
+            return found;
     }
-    return alike.size() == 1 ? alike.first() : NodeName();
+    return onlyNodeThat(machine.configuration, [&machine](const ConfiguredNode &node) {
+        return machine.network.isOwn(node.address.isEmpty() ? node.name.text() : node.address);
+    });
 }
 
 ProfileMachine withFirstNodeSettings(const ProfileMachine &first, const NodeName &name,
@@ -42,7 +64,7 @@ ProfileMachine withFirstNodeSettings(const ProfileMachine &first, const NodeName
     ProfileMachine machine = first;
     machine.name = name;
     machine.rootPrefix.clear();
-    machine.address = address.isEmpty() ? name.text() : address;
+    machine.address = address;
     return machine;
 }
 
@@ -51,10 +73,12 @@ ProfileMachine withFirstNodeSettings(const ProfileMachine &first, const NodeName
 Command discoveryCommand(const ProfileMachine &first)
 {
     // A training cluster machine has its "/" in its home folder, next to those of the others.
-    QByteArray script = "export LC_ALL=C PATH=\"$PATH:/usr/sbin\"; R=" + quoted(first.rootPrefix)
+    QByteArray script
+        = "export LC_ALL=C PATH=\"$PATH:/usr/sbin:/sbin\"; R=" + quoted(first.rootPrefix)
         + "; L=; if test -z \"$R\" && test -n \"$BINOME_LAB_NODE\"; then R=$HOME; L=${HOME%/*}; fi";
     const QByteArray end = "; printf '" + QByteArray(sectionEndMarker).replace("\n", "\\n") + '\'';
-    script += "; uname -n" + end + "; printf %s \"$L\"" + end;
+    script += "; uname -n" + end + "; printf %s \"$L\"" + end
+        + "; head -c 200000 \"$R/etc/hosts\" 2>/dev/null" + end + "; ip -o addr 2>/dev/null" + end;
     for (const Stack *stack : allStacks()) {
         QByteArrayList queries = stack->peerQueries();
         queries.first() = "{ " + queries.first() + "; } || exit";
@@ -69,7 +93,7 @@ Command discoveryCommand(const ProfileMachine &first)
 Expected<DiscoveredNode> readDiscovery(const CommandOutput &output)
 {
     const QByteArrayList answers = splitDiscoveryOutput(output.out);
-    qsizetype next = 2; // after the host name and the roots
+    qsizetype next = FirstOfStacks;
     const Stack *found = nullptr;
     QByteArrayList stackOutputs;
     for (const Stack *stack : allStacks()) {
@@ -89,17 +113,61 @@ Expected<DiscoveredNode> readDiscovery(const CommandOutput &output)
         return failure(ErrorKind::CommandFailed,
                        Message::tr("The machine did not return its configuration."),
                        QString::fromUtf8(output.err));
+    DiscoveredNode machine;
+    machine.hostName = QString::fromUtf8(answers.at(OwnHostName)).trimmed();
     if (!found || isDebianDefault(stackOutputs.first())) {
-        DiscoveredNode bare;
-        bare.self = NodeName(QString::fromUtf8(answers.at(0)).trimmed());
-        bare.isBare = true;
-        return bare;
+        machine.self = NodeName(machine.hostName);
+        machine.isBare = true;
+        return machine;
     }
-    return found->parsePeers(stackOutputs).map([&answers](const Peers &peers) {
-        return DiscoveredNode{
-            peers, findOwnNodeName(peers.configuration, QString::fromUtf8(answers.at(0)).trimmed()),
-            QString::fromUtf8(answers.at(1))};
+    const Expected<Peers> peers = found->parsePeers(stackOutputs);
+    if (!peers)
+        return tl::unexpected(peers.error());
+    static_cast<Peers &>(machine) = *peers;
+    machine.network = NodeNetwork(answers.at(HostsFile), answers.at(OwnAddresses));
+    machine.roots = QString::fromUtf8(answers.at(LabRoots));
+    if (machine.configuration.nodes.isEmpty()) {
+        machine.configuration.nodes.append({.name = NodeName(machine.hostName)});
+        machine.notes << Message::tr(
+            "The configuration lists no nodes, and the cluster is not "
+            "running. Start it, then add it again to find the other node.");
+    }
+    machine.self = findOwnNodeName(machine);
+    return machine;
+}
+
+QString likelyHostNameOf(const NodeName &peer, const DiscoveredNode &knowledge)
+{
+    const QString host = knowledge.hostName.section(u'.', 0, 0);
+    const QString own = knowledge.self.text().section(u'.', 0, 0);
+    const qsizetype at = own.indexOf(host, 0, Qt::CaseInsensitive);
+    if (at < 0 || own.size() == host.size())
+        return {};
+    const QString prefix = own.first(at);
+    const QString suffix = own.sliced(at + host.size());
+    const QString name = peer.text().section(u'.', 0, 0);
+    if (!name.startsWith(prefix) || !name.sliced(at).endsWith(suffix))
+        return {};
+    return name.sliced(at).chopped(suffix.size());
+}
+
+QStringList peerAddresses(const ConfiguredNode &peer, const ProfileMachine &first,
+                          const DiscoveredNode &knowledge)
+{
+    const NodeNetwork &network = knowledge.network;
+    QStringList hosts{knowledge.addresses.value(peer.name), peer.address, peer.name.text()};
+    hosts << peer.otherAddresses << likelyHostNameOf(peer.name, knowledge);
+    hosts.removeAll(QString());
+    QStringList addresses;
+    // The node's own table goes first, because this computer may not know the name.
+    for (const QString &host : std::as_const(hosts))
+        addresses << network.addressesOf(host) << host;
+    addresses.removeDuplicates();
+    // The subnet of the address that answered is known to be reachable.
+    std::stable_partition(addresses.begin(), addresses.end(), [&](const QString &address) {
+        return network.areOnOneSubnet(first.address, address);
     });
+    return addresses.mid(0, mostPeerAddresses);
 }
 
 Discovery proposedDiscovery(const ProfileMachine &first, const DiscoveredNode &knowledge)
@@ -112,8 +180,7 @@ Discovery proposedDiscovery(const ProfileMachine &first, const DiscoveredNode &k
     for (const ConfiguredNode &node : knowledge.configuration.nodes) {
         const bool self = node.name == knowledge.self;
         found.profile.machines << withFirstNodeSettings(
-            first, node.name,
-            self ? first.address : knowledge.addresses.value(node.name, node.address));
+            first, node.name, self ? first.address : peerAddresses(node, first, knowledge).first());
         found.profile.machines.last().bmc = knowledge.bmcs.value(node.name);
         if (self)
             found.profile.machines.last().rootPrefix = first.rootPrefix;
@@ -128,6 +195,10 @@ Discovery proposedDiscovery(const ProfileMachine &first, const DiscoveredNode &k
             machine.rootPrefix = knowledge.roots + u'/' + machine.name.text();
     }
     found.notes = knowledge.notes;
+    if (knowledge.self.isEmpty())
+        found.notes << Message::tr("%1 has the host name %2, and matches no node of its cluster "
+                                   "configuration. Check the address of each node.",
+                                   {first.address, knowledge.hostName});
     return found;
 }
 } // namespace Core

@@ -14,7 +14,7 @@ namespace
 {
 // An address on a private link often drops packets, so the next route does not wait for it to fail.
 constexpr std::chrono::milliseconds routeHeadStart{700};
-constexpr std::chrono::seconds routeSearchLimit{5};
+constexpr std::chrono::seconds lastRouteLimit{4};
 } // namespace
 
 PeerRoute::PeerRoute(Request request, SecretStore &keychain, SharedSecrets secretCache, Done done)
@@ -29,17 +29,19 @@ PeerRoute::PeerRoute(Request request, SecretStore &keychain, SharedSecrets secre
         Qt::QueuedConnection);
     m_headStart.setSingleShot(true);
     connect(&m_headStart, &QTimer::timeout, this, &PeerRoute::tryNext);
-    QTimer::singleShot(routeSearchLimit, this, [this] { finish(m_request.peer); });
+    QTimer::singleShot(routeHeadStart * m_request.addresses.size() + lastRouteLimit, this,
+                       &PeerRoute::giveUp);
 
     ProfileMachine named = m_request.peer;
-    named.address = named.name.text();
+    const bool hasHostEntry = sshConfigListsHost(userSshConfig(), m_request.hostName);
+    named.address = hasHostEntry ? m_request.hostName : named.name.text();
     named.user = m_request.entered.user;
     named.port = m_request.entered.port;
     named.elevation = m_request.entered.elevation;
     SshEndpoint endpoint = enteredEndpoint(named);
     endpoint.user = m_request.peer.user; // the OpenSSH configuration may override it
     lookUpSshEndpoint(endpoint, this, [this, named](const Expected<SshEndpoint> &found) {
-        if (found && isConfigured(*found))
+        if (found && isConfigured(named.address, *found))
             return finish(resolvedMachine(named, *found));
         if (found && sshConfigListsHost(userSshConfig(), named.address)) {
             // An entry without HostName: its settings apply, but the name may not resolve.
@@ -54,9 +56,9 @@ PeerRoute::PeerRoute(Request request, SecretStore &keychain, SharedSecrets secre
 
 // Settings without a HostName may come from "Host *". They count if the user also reaches the first
 // node by its name.
-bool PeerRoute::isConfigured(const SshEndpoint &byName) const
+bool PeerRoute::isConfigured(const QString &name, const SshEndpoint &byName) const
 {
-    if (byName.host != m_request.peer.name.text())
+    if (byName.host != name)
         return true;
     const ProfileMachine *first
         = findMachineByName(m_request.profile.machines, m_request.first.text());
@@ -66,16 +68,14 @@ bool PeerRoute::isConfigured(const SshEndpoint &byName) const
 
 QList<ProfileMachine> PeerRoute::candidates() const
 {
-    const ProfileMachine &peer = m_request.peer;
-    QList<ProfileMachine> result{peer};
-    if (peer.address != peer.name.text()) {
-        result << peer;
-        result.last().address = peer.name.text();
+    QList<ProfileMachine> result;
+    for (const QString &address : m_request.addresses) {
+        result << m_request.peer;
+        result.last().address = address;
     }
-    if (!m_request.first.text().isEmpty()) {
-        result << peer;
-        result.last().jumpHost = m_request.first.text();
-    }
+    result << m_request.peer;
+    result.last().address = m_request.clusterAddress;
+    result.last().jumpHost = m_request.jumpHost;
     return result;
 }
 
@@ -125,12 +125,18 @@ void PeerRoute::probeFailed()
     --m_running;
     tryNext();
     if (m_running == 0)
-        finish(m_request.peer);
+        giveUp();
 }
 
-void PeerRoute::finish(const ProfileMachine &peer)
+// If no node has the address that answered, the profile keeps it as the jump host.
+void PeerRoute::giveUp()
+{
+    finish(m_request.first.isEmpty() ? candidates().last() : m_request.peer, Result::NoResponse);
+}
+
+void PeerRoute::finish(const ProfileMachine &peer, Result result)
 {
     if (m_done)
-        std::exchange(m_done, {})(peer);
+        std::exchange(m_done, {})(peer, result);
 }
 } // namespace Core

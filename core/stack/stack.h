@@ -17,6 +17,7 @@ struct Peers {
     QString quorumServer; // address of the quorum server; empty if absent or not reported
     QList<Message> notes; // shown to the user before confirming
     QMap<NodeName, QString> bmcs = {}; // from the fence devices, in the profile's format
+    NodeName self = {}; // the reporting node; empty if the cluster software does not name it
 };
 
 // A complete cluster type: its behaviour and terms (ClusterKind), detection, probes and actions.

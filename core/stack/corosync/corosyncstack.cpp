@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/missedactivation.h"
 #include "core/model/health/problem.h"
+#include "core/parse/corosync.h"
 #include "core/parse/corosyncconf.h"
 #include "core/stack/corosync/corosyncactivation.h"
 #include "core/stack/corosync/corosyncproblems.h"
@@ -144,6 +145,16 @@ Expected<Peers> CorosyncStack::peersFromCorosyncConf(const QByteArray &conf)
                      {Message::tr("The cluster configuration lists no BMC. To monitor and control "
                                   "node power, enter login@address in the BMC field.")}};
     });
+}
+
+NodeName CorosyncStack::nodeWithOwnId(const ClusterConfig &config, const QByteArray &output)
+{
+    const quint32 id = parseQuorumtool(output).value_or(CorosyncQuorum()).nodeId;
+    for (const ConfiguredNode &node : config.nodes) {
+        if (id != 0 && quint32(node.id) == id)
+            return node.name;
+    }
+    return {};
 }
 
 // The token may have been waiting for a fifth of its timeout already. The consensus timeout

@@ -22,8 +22,12 @@ public:
 protected:
     static constexpr auto corosyncConfQuery
         = R"sh(f=$R/etc/corosync/corosync.conf; [ ! -f "$f" ] || cat "$f")sh";
+    // The read-only login may run it too.
+    static constexpr auto ownNodeIdQuery = "timeout 5 corosync-quorumtool -s 2>/dev/null";
     // From the failure of a node until corosync has a membership without it.
     static TimeRange nodeLossDetectionTime(const ClusterConfig &config);
     static Expected<Peers> peersFromCorosyncConf(const QByteArray &conf);
+    // The node that has the id in the output of ownNodeIdQuery; empty if there is none.
+    static NodeName nodeWithOwnId(const ClusterConfig &config, const QByteArray &output);
 };
 } // namespace Core

@@ -73,6 +73,18 @@ void applyPacemakerNodeNames(ClusterConfig &config, const QByteArray &list)
     }
 }
 
+// From `crm_node -l`, where a remote node has no numeric id.
+QList<ConfiguredNode> nodesKnownToPacemaker(const QByteArray &list)
+{
+    QList<ConfiguredNode> nodes;
+    for (const QByteArray &line : list.split('\n')) {
+        const QByteArrayList fields = line.simplified().split(' ');
+        if (const uint id = fields.first().toUInt(); id > 0 && fields.size() > 1)
+            nodes.append({.name = NodeName(QString::fromUtf8(fields[1])), .id = int(id)});
+    }
+    return nodes;
+}
+
 // The status from the node that mostReliableHaStatus() selects.
 const PacemakerStatus *authoritativeStatus(const ClusterSnapshot &snapshot, EvidenceRef &evidence)
 {
@@ -391,7 +403,8 @@ Message PacemakerStack::fixedDrbdRoleReason(const NodeName &node,
 
 QByteArrayList PacemakerStack::peerQueries() const
 {
-    return {corosyncConfQuery, "timeout 5 crm_node -l 2>/dev/null", fenceDevicesScript()};
+    return {corosyncConfQuery, "timeout 5 crm_node -l 2>/dev/null", fenceDevicesScript(),
+            "timeout 5 crm_node --name 2>/dev/null", ownNodeIdQuery};
 }
 
 Expected<Peers> PacemakerStack::parsePeers(const QByteArrayList &outputs) const
@@ -399,13 +412,18 @@ Expected<Peers> PacemakerStack::parsePeers(const QByteArrayList &outputs) const
     Expected<Peers> peers = peersFromCorosyncConf(outputs.at(0));
     if (!peers)
         return peers;
+    if (peers->configuration.nodes.isEmpty()) // corosync 2 with multicast needs no nodelist
+        peers->configuration.nodes = nodesKnownToPacemaker(outputs.at(1));
     applyPacemakerNodeNames(peers->configuration, outputs.at(1));
+    peers->self = nodeWithOwnId(peers->configuration, outputs.at(4));
+    if (peers->self.isEmpty())
+        peers->self = NodeName(QString::fromUtf8(outputs.at(3)).trimmed());
     if (const Expected<PacemakerFencer> fencer = parsePacemakerFencer(outputs.at(2)))
         peers->bmcs = bmcsOfFenceDevices(fencer->devices);
     if (!peers->bmcs.isEmpty())
-        peers->notes << Message::tr(
-            "The BMC addresses come from the fence devices. Check that each "
-            "one belongs to its node.");
+        peers->notes
+            = {Message::tr("The BMC addresses come from the fence devices. Check that each "
+                           "one belongs to its node.")};
     return peers;
 }
 

@@ -373,14 +373,16 @@ bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snap
 QByteArrayList PveStack::peerQueries() const
 {
     return {R"sh([ ! -f "$R/etc/pve/.members" ] || { )sh" + QByteArray(corosyncConfQuery) + "; }",
-            pveMembersCommand};
+            pveMembersCommand, ownNodeIdQuery};
 }
 
 Expected<Peers> PveStack::parsePeers(const QByteArrayList &outputs) const
 {
     Expected<Peers> peers = peersFromCorosyncConf(outputs.at(0));
-    if (peers)
-        peers->addresses = pveMemberAddresses(outputs.at(1));
+    if (!peers)
+        return peers;
+    peers->addresses = pveMemberAddresses(outputs.at(1));
+    peers->self = nodeWithOwnId(peers->configuration, outputs.at(2));
     return peers;
 }
 

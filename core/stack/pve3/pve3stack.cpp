@@ -360,7 +360,8 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
 QByteArrayList Pve3Stack::peerQueries() const
 {
     return {R"sh(f=$R/etc/pve/cluster.conf; [ ! -f "$f" ] || cat "$f")sh", pveMembersCommand,
-            "timeout 10 iscsiadm -m session 2>/dev/null"};
+            "timeout 10 iscsiadm -m session 2>/dev/null",
+            "timeout 5 cman_tool status 2>/dev/null | sed -n 's/^Node name: //p'"};
 }
 
 Expected<Peers> Pve3Stack::parsePeers(const QByteArrayList &outputs) const
@@ -375,6 +376,7 @@ Expected<Peers> Pve3Stack::parsePeers(const QByteArrayList &outputs) const
             peers.quorumServer
                 = sessions.first().portal.section(u':', 0, -2).remove(u'[').remove(u']');
         peers.notes << fenceDevicesNote(config);
+        peers.self = NodeName(QString::fromUtf8(outputs.at(3)).trimmed());
         return peers;
     });
 }

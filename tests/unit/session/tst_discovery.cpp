@@ -14,7 +14,11 @@ class TstDiscovery : public QObject
 {
     Q_OBJECT
 private slots:
-    void init() { m_tools.clear(); }
+    void init()
+    {
+        m_tools.clear();
+        m_hosts.clear();
+    }
     void oneNodeRevealsTheWholeCluster();
     void theTrainingClusterIsFoundByAddress();
     void theProposalContainsNoPassword();
@@ -27,12 +31,17 @@ private slots:
     void bmcsComeFromTheFenceDevices();
     void aNodeIsIdentifiedByItsHostName_data();
     void aNodeIsIdentifiedByItsHostName();
+    void theClusterSaysWhichNodeAnswered_data();
+    void theClusterSaysWhichNodeAnswered();
+    void thePeerIsSoughtOnTheSubnetThatAnswered();
+    void withoutANodelistTheNodesComeFromPacemaker();
 
 private:
     CommandOutput answer(const QByteArray &conf, const QByteArray &members,
                          const QByteArray &corosyncConf = {}, bool inLab = false);
 
     QMap<QByteArray, QByteArray> m_tools; // the node's tools and their output
+    QByteArray m_hosts;
 };
 
 constexpr auto conf = R"(<?xml version="1.0"?>
@@ -70,6 +79,7 @@ CommandOutput TstDiscovery::answer(const QByteArray &confText, const QByteArray 
         if (!bytes.isEmpty() && file.open(QIODevice::WriteOnly))
             file.write(bytes);
     };
+    put("etc/hosts", m_hosts);
     put("etc/pve/cluster.conf", confText);
     put("etc/pve/.members", membersText);
     put("etc/corosync/corosync.conf", corosyncConf);
@@ -239,6 +249,8 @@ void TstDiscovery::bmcsComeFromTheFenceDevices()
     QVERIFY(knowledge.has_value());
     const ClusterProfile profile = proposedDiscovery(first(), *knowledge).profile;
     QVERIFY(!profileValidationError(profile));
+    QCOMPARE(knowledge->notes.size(), 1);
+    QVERIFY(rendered(knowledge->notes.first()).contains(u"come from the fence devices"));
     QCOMPARE(profile.machines.at(0).bmc, QString());
     QCOMPARE(profile.machines.at(1).bmc, QStringLiteral("redfish://op@192.0.2.22"));
 }
@@ -267,6 +279,84 @@ void TstDiscovery::aNodeIsIdentifiedByItsHostName()
     const Expected<DiscoveredNode> knowledge = readDiscovery(output);
     QVERIFY(knowledge.has_value());
     QCOMPARE(knowledge->self.text(), self);
+}
+
+constexpr auto cableConf
+    = "totem {\n cluster_name: duo\n}\nnodelist {\n node {\n name: alpha\n nodeid: 1\n"
+      " ring0_addr: 198.51.100.1\n }\n node {\n name: beta\n nodeid: 2\n"
+      " ring0_addr: 198.51.100.2\n ring1_addr: 203.0.113.2\n }\n}\n";
+
+void TstDiscovery::theClusterSaysWhichNodeAnswered_data()
+{
+    QTest::addColumn<QByteArray>("stack");
+    QTest::addColumn<QByteArray>("tool");
+    QTest::addColumn<QByteArray>("output");
+    const auto row = [](const char *stack, const char *tool, const QByteArray &output) {
+        QTest::addRow("%s, %s", stack, tool) << QByteArray(stack) << QByteArray(tool) << output;
+    };
+    const QByteArray quorum = "Quorum information\n------------------\n"
+                              "Quorum provider:  corosync_votequorum\nNodes:            2\n"
+                              "Node ID:          2\nRing ID:          1.9\nQuorate:          Yes\n"
+                              "\nMembership information\n----------------------\n"
+                              "    Nodeid      Votes Name\n         1          1 alpha\n"
+                              "         2          1 beta (local)\n";
+    row("pacemaker", "crm_node", "beta");
+    row("pacemaker", "corosync-quorumtool", quorum);
+    row("pacemaker", "ip", "3: eth1    inet 198.51.100.2/24 scope global eth1");
+    row("pve", "corosync-quorumtool", quorum);
+    row("pve3", "cman_tool", "Version: 6.2.0\nNode name: beta\nNode ID: 2");
+}
+
+void TstDiscovery::theClusterSaysWhichNodeAnswered()
+{
+    QFETCH(QByteArray, stack);
+    QFETCH(QByteArray, tool);
+    QFETCH(QByteArray, output);
+    m_tools = {{"uname", "host7"}, {tool, output}};
+    const Expected<DiscoveredNode> knowledge = readDiscovery(
+        answer(stack == "pve3" ? conf : "", stack == "pacemaker" ? "" : members, cableConf));
+    QVERIFY(knowledge.has_value());
+    const ProfileMachine second = proposedDiscovery(first(), *knowledge).profile.machines.value(1);
+    QCOMPARE(second.name.text(), QStringLiteral("beta"));
+    QCOMPARE(second.address, first().address);
+}
+
+void TstDiscovery::thePeerIsSoughtOnTheSubnetThatAnswered()
+{
+    m_tools = {{"uname", "alpha"},
+               {"ip",
+                "2: eth0    inet 192.0.2.1/24 scope global eth0\n"
+                "3: eth1    inet 198.51.100.1/24 scope global eth1"}};
+    m_hosts = "192.0.2.1 alpha\n# 192.0.2.7 beta\n192.0.2.2\tbeta.example.org # LAN\nbeta\n";
+    const Expected<DiscoveredNode> knowledge = readDiscovery(answer({}, {}, cableConf));
+    QVERIFY(knowledge.has_value());
+    const auto addressesAfter = [&knowledge](const char *entered) {
+        return peerAddresses(knowledge->configuration.nodes.last(),
+                             {.address = QString::fromLatin1(entered)}, *knowledge)
+            .join(u' ')
+            .toLatin1();
+    };
+    QCOMPARE(addressesAfter("192.0.2.1"), "192.0.2.2 beta 198.51.100.2 203.0.113.2");
+    QCOMPARE(addressesAfter("alpha"), "192.0.2.2 beta 198.51.100.2 203.0.113.2");
+    QCOMPARE(addressesAfter("198.51.100.1"), "198.51.100.2 192.0.2.2 beta 203.0.113.2");
+}
+
+// corosync 2 with multicast.
+void TstDiscovery::withoutANodelistTheNodesComeFromPacemaker()
+{
+    const auto addresses = [this] {
+        const Expected<DiscoveredNode> knowledge
+            = readDiscovery(answer({}, {}, "totem {\n version: 2\n}\n"));
+        QByteArrayList found;
+        for (const ProfileMachine &machine :
+             proposedDiscovery(first(), knowledge.value_or(DiscoveredNode())).profile.machines)
+            found << machine.address.toLatin1();
+        return found.join(' ');
+    };
+    m_tools = {{"uname", "alpha"}, {"crm_node", "3232235777 alpha member\n3232235778 beta lost"}};
+    QCOMPARE(addresses(), "gate.example.org beta");
+    m_tools = {{"uname", "alpha"}, {"crm_node", ""}};
+    QCOMPARE(addresses(), "gate.example.org");
 }
 
 BINOME_TEST(TstDiscovery)
