@@ -208,8 +208,15 @@ void checkWatcherMachine(const SetupState &state, StageReport &report)
     if (watcherStateOf(state).systemdVersion < oldestWatcherSystemd)
         report.block("setup.alerts.systemd",
                      Message::tr("%1 needs systemd 251 or later, as in Debian 12.", name));
-    if (!watcherStateOf(state).isInstalled
-        && state.spec.settings[watcherPackageSetting()].isEmpty())
+    const WatcherState watcher = watcherStateOf(state);
+    const bool hasPackage = !state.spec.settings[watcherPackageSetting()].isEmpty();
+    if (!watcher.hasApt && (!watcher.isInstalled || (watcher.needsUpgrade && hasPackage)))
+        report.block("setup.alerts.apt",
+                     Message::tr("%1 cannot install a Debian package. Install the current "
+                                 "binomectl and its service there by hand, or choose another "
+                                 "machine.",
+                                 name));
+    else if (!watcher.isInstalled && !hasPackage)
         report.block(
             "setup.alerts.package",
             Message::tr("binome-cli is not installed on %1. Choose its package file.", name));
@@ -233,7 +240,7 @@ void reportOldWatcher(const SetupSpec &spec, bool isWatched, StageReport &report
         report.block("setup.alerts.upgrade", text);
 }
 
-StageReport checkAlerts(const SetupState &state)
+StageReport checkWatching(const SetupState &state)
 {
     const SetupSpec &spec = state.spec;
     if (spec.isTraining())
@@ -277,6 +284,16 @@ StageReport checkAlerts(const SetupState &state)
                 "No alert is sent until you add a target on the Alerts page or in watch.json."));
     return report.withConclusion(StageState::Done,
                                  Message::tr("Watched from %1", {spec.profile.watcher}));
+}
+
+StageReport checkAlerts(const SetupState &state)
+{
+    StageReport report = checkWatching(state);
+    if (report.state != StageState::Ready || !hasReadOnlyLogin(state)
+        || hasManualWatcherEntry(state))
+        return report;
+    checkMonitorLoginSupport(state, report);
+    return report.withConclusion(StageState::Ready, report.summary);
 }
 
 void planAlerts(const StageRequest &request, ActionPlan &plan)

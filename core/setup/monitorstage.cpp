@@ -60,7 +60,7 @@ QList<Probe> privilegedProbesOf(const SetupState &state, const NodeName &machine
     return probes;
 }
 
-// The optional settings only keep each query out of the machine's logs.
+// The settings that sudo may lack only keep each query out of the machine's logs.
 QByteArray monitorSudoRulesFor(const MachineSurvey &survey)
 {
     QStringList defaults{u"env_reset"_s};
@@ -68,6 +68,8 @@ QByteArray monitorSudoRulesFor(const MachineSurvey &survey)
         if (!survey.values("sudo-lacks").contains(setting))
             defaults << u'!' + setting;
     }
+    if (survey.has("sudo-requires-tty"))
+        defaults << u"!requiretty"_s;
     return monitorSudoRules.arg(defaults.join(u", "_s)).toUtf8();
 }
 
@@ -119,6 +121,47 @@ Command monitorLoginCommand(const QString &action, const QString &shownAs)
     return command;
 }
 
+MachineCommand sshdReloadOn(const NodeName &machine)
+{
+    return {machine, monitorLoginCommand(u"reload"_s, u"systemctl reload sshd"_s)};
+}
+
+void checkSshdForMonitorLogin(const MachineSurvey &survey, const QString &name, StageReport &report)
+{
+    if (survey.has("sshd-too-old"))
+        return report.block("setup.monitor.sshd",
+                            Message::tr("The SSH server of %1 is too old for the read-only login, "
+                                        "which requires the options Include and SetEnv of OpenSSH "
+                                        "8.2.",
+                                        {name}));
+    if (survey.has("sshd-lacks-include"))
+        report.block("setup.monitor.sshdInclude",
+                     Message::tr("sshd on %1 does not read sshd_config.d. Add “%2” as the first "
+                                 "line of %3.",
+                                 {name, u"Include /etc/ssh/sshd_config.d/*.conf"_s,
+                                  survey.value("sshd-lacks-include")}));
+    if (survey.has("sshd-lacks-unit"))
+        report.block("setup.monitor.sshdUnit",
+                     Message::tr("sshd on %1 cannot be reloaded, because systemd does not run it "
+                                 "as ssh or sshd. Start it with one of these units.",
+                                 {name}));
+}
+
+void checkSudoForMonitorLogin(const MachineSurvey &survey, const QString &name, StageReport &report)
+{
+    if (!survey.hasProgram("sudo") && !survey.hasProgram("apt-get"))
+        report.block(
+            "setup.monitor.sudo",
+            Message::tr("sudo is missing on %1. Install it with the system's package manager.",
+                        {name}));
+    if (survey.has("sudo-lacks-include"))
+        report.block("setup.monitor.sudoInclude",
+                     Message::tr("sudo on %1 does not read sudoers.d. With visudo, add “%2” as the "
+                                 "last line of %3.",
+                                 {name, u"#includedir /etc/sudoers.d"_s,
+                                  survey.value("sudo-lacks-include")}));
+}
+
 std::vector<Step> monitorLoginSteps(const SetupState &state, const NodeName &machine)
 {
     const QList<Argument> name{machine.text()};
@@ -137,8 +180,8 @@ std::vector<Step> monitorLoginSteps(const SetupState &state, const NodeName &mac
     const Step activate = stepWithStateTests(
         {.title = Message::tr("Check and load the SSH and sudo rules of %1", name),
          .copies = CopyEffects::none()},
-        {{machine,
-          monitorLoginCommand(u"activate"_s, u"sshd -t && visudo -c && systemctl reload ssh"_s)}},
+        {{machine, monitorLoginCommand(u"validate"_s, u"sshd -t && visudo -c"_s)},
+         sshdReloadOn(machine)},
         {{machine, monitorLoginCommand(u"check"_s, u"sshd -T -C user=binome-monitor"_s),
           Message::tr("sshd on %1 does not accept binome-monitor. Include sshd_config.d in its "
                       "configuration, and add the account to any AllowUsers or AllowGroups list.",
@@ -173,6 +216,7 @@ StageReport checkMonitorLogin(const SetupState &state)
         else if (!isMonitorLoginCurrent(state, machine))
             isCurrent = false;
     }
+    checkMonitorLoginSupport(state, report);
     if (!isCurrent)
         return report.withConclusion(StageState::Ready,
                                      Message::tr("Login missing or out of date"));
@@ -202,17 +246,43 @@ void undoMonitorLogin(const StageRequest &request, ActionPlan &plan)
         if (!survey.has("monitor-account") && !survey.has("monitor-file"))
             continue;
         plan.steps.push_back(stepWithStateTests(
+            {.title
+             = Message::tr("Remove the keys and rules of binome-monitor on %1", {machine.text()}),
+             .copies = CopyEffects::none(),
+             .pointOfNoReturn = true},
+            {{machine,
+              monitorLoginCommand(u"revoke"_s,
+                                  u"rm -f ~binome-monitor/.ssh/*_keys %1 %2"_s.arg(
+                                      monitorSudoPath, monitorSshdPath))},
+             sshdReloadOn(machine)},
+            {{machine,
+              visibleScript(R"(test ! -e "$1" && test ! -e "$2")",
+                            {monitorSudoPath, monitorSshdPath}),
+              Message::tr("The rules were not removed.")}}));
+        plan.steps.push_back(stepWithStateTests(
             {.title = Message::tr("Delete the account binome-monitor and its files on %1",
                                   {machine.text()}),
              .copies = CopyEffects::none(),
              .pointOfNoReturn = true},
-            {{machine, monitorLoginCommand(u"remove"_s, u"userdel --force binome-monitor"_s)}},
+            {{machine,
+              monitorLoginCommand(u"remove"_s,
+                                  u"userdel --force binome-monitor; groupdel binome-monitor"_s)}},
             {{machine,
               visibleScript(R"(! id binome-monitor && test ! -e "$1")", {monitorQueryPath}),
               Message::tr("The account was not deleted.")}}));
     }
 }
 } // namespace
+
+void checkMonitorLoginSupport(const SetupState &state, StageReport &report)
+{
+    for (const NodeName &machine : state.surveys.keys()) {
+        if (isMonitorLoginCurrent(state, machine))
+            continue;
+        checkSshdForMonitorLogin(state.of(machine), machine.text(), report);
+        checkSudoForMonitorLogin(state.of(machine), machine.text(), report);
+    }
+}
 
 std::vector<Step> missingMonitorLoginSteps(const SetupState &state, const NodeName &machine)
 {

@@ -10,6 +10,8 @@ namespace Core
 Stage monitorLoginStage();
 QByteArray monitorLoginSurvey(); // the part of the survey script that the stage needs
 
+// Adds a blocker for each machine that needs the login, but on which it could not be installed.
+void checkMonitorLoginSupport(const SetupState &state, StageReport &report);
 // Installs or updates the login on one machine. Empty if it is current.
 std::vector<Step> missingMonitorLoginSteps(const SetupState &state, const NodeName &machine);
 } // namespace Core

@@ -104,6 +104,7 @@ Expected<WatcherState> parseWatcherState(const CommandOutput &output)
                                     QString::fromUtf8(output.err).trimmed().left(300)}));
     const qint64 pid = survey.value("pid").toLongLong();
     WatcherState state{.systemdVersion = survey.value("systemd").toInt(),
+                       .hasApt = !survey.has("no-apt"),
                        .isInstalled = survey.has("installed"),
                        .isEnabled = survey.has("enabled"),
                        .isRunning = pid > 0,

@@ -11,6 +11,7 @@ namespace Core
 // The service on the watcher's machine.
 struct WatcherState {
     int systemdVersion = 0;
+    bool hasApt = true;
     bool isInstalled = false;
     bool needsUpgrade = false; // installed, but too old to report its status
     bool isEnabled = false;

@@ -38,6 +38,7 @@ survey()
     echo "systemd $(systemctl --version | sed -n '1s/^systemd \([0-9]*\).*/\1/p')"
     if command -v binomectl >/dev/null && systemctl cat binome-watch >/dev/null 2>&1; then echo "installed 1"; fi
     reports_status || echo "outdated 1"
+    command -v apt-get >/dev/null || echo "no-apt 1"
     if systemctl is-enabled --quiet binome-watch 2>/dev/null; then echo "enabled 1"; fi
     configuration | encoded configuration
     for file in "$folder"/*; do
@@ -69,6 +70,8 @@ write_changes()
 # The unit is that of the service, with its drop-ins, so the check has the same rights and limits.
 check_in_sandbox()
 {
+    # Without the Debian package, binomectl may be in another folder.
+    program=$(systemctl cat binome-watch | sed -n 's|^ExecStart=\(/[^ ]*\) watch .*|\1|p' | tail -n 1)
     cp -a $folder/. $work/files
     write_changes $work/files
     systemctl cat binome-watch | sed -E '/^(AssertPathExists|ExecStart|Restart|(State|Runtime)Directory|Type)=/d' \
@@ -78,7 +81,7 @@ check_in_sandbox()
 Type=oneshot
 TimeoutStartSec=330
 Environment=BINOME_DATA=/tmp HOME=/tmp
-ExecStart=/usr/bin/binomectl watch %d/binome_watch.json $1
+ExecStart=${program:-/usr/bin/binomectl} watch %d/binome_watch.json $1
 StandardOutput=truncate:$work/output
 END
     systemctl daemon-reload
