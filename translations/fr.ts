@@ -8978,6 +8978,7 @@
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Choose another key file, or add this key to ~/.ssh/authorized_keys on the server</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Choisissez un autre fichier de clé ou ajoutez cette clé à ~/.ssh/authorized_keys sur le serveur</translation>
     </message>
     <message>
@@ -8990,6 +8991,7 @@
     </message>
     <message>
         <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA keys only with legacy algorithms. Allow legacy algorithms for this machine</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Le serveur n’accepte les clés RSA qu’avec des algorithmes obsolètes. Autorisez les algorithmes obsolètes pour cette machine</translation>
     </message>
     <message>
@@ -24117,6 +24119,82 @@
     <message>
         <source>the end of this action</source>
         <translation>la fin de cette action</translation>
+    </message>
+    <message>
+        <source>Allow the SSH algorithms of old servers, such as Proxmox VE 3.</source>
+        <translation>Autoriser les algorithmes SSH des anciens serveurs, comme Proxmox VE 3.</translation>
+    </message>
+    <message>
+        <source>To allow legacy algorithms, add %1</source>
+        <translation>Pour autoriser les algorithmes obsolètes, ajoutez %1</translation>
+    </message>
+    <message>
+        <source>%1 is not connected: %2</source>
+        <translation>%1 n’est pas connecté&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 did not respond at any of its addresses. If it is running, check that %2 is the right one.</source>
+        <translation>%1 n’a répondu à aucune de ses adresses. S’il est en marche, vérifiez que %2 est la bonne.</translation>
+    </message>
+    <message>
+        <source>The configuration lists no nodes, and the cluster is not running. Start it, then add it again to find the other node.</source>
+        <translation>La configuration ne liste aucun nœud, et le cluster est arrêté. Démarrez-le, puis ajoutez-le à nouveau pour trouver l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has the host name %2, and matches no node of its cluster configuration. Check the address of each node.</source>
+        <translation>%1 a pour nom d’hôte %2 et ne correspond à aucun nœud de sa configuration de cluster. Vérifiez l’adresse de chaque nœud.</translation>
+    </message>
+    <message>
+        <source>%1 cannot install a Debian package. Install the current binomectl and its service there by hand, or choose another machine.</source>
+        <translation>%1 ne peut pas installer de paquet Debian. Installez-y à la main la version actuelle de binomectl et son service, ou choisissez une autre machine.</translation>
+    </message>
+    <message>
+        <source>The SSH server of %1 is too old for the read-only login, which requires the options Include and SetEnv of OpenSSH 8.2.</source>
+        <translation>Le serveur SSH de %1 est trop ancien pour le compte en lecture seule, qui exige les options Include et SetEnv d’OpenSSH 8.2.</translation>
+    </message>
+    <message>
+        <source>sshd on %1 does not read sshd_config.d. Add “%2” as the first line of %3.</source>
+        <translation>Sur %1, sshd ne lit pas sshd_config.d. Ajoutez «&#xa0;%2&#xa0;» en première ligne de %3.</translation>
+    </message>
+    <message>
+        <source>sshd on %1 cannot be reloaded, because systemd does not run it as ssh or sshd. Start it with one of these units.</source>
+        <translation>Sur %1, sshd ne peut pas être rechargé, car systemd ne l’exécute ni comme ssh ni comme sshd. Démarrez-le avec l’une de ces unités.</translation>
+    </message>
+    <message>
+        <source>sudo is missing on %1. Install it with the system&apos;s package manager.</source>
+        <translation>sudo est absent de %1. Installez-le avec le gestionnaire de paquets du système.</translation>
+    </message>
+    <message>
+        <source>sudo on %1 does not read sudoers.d. With visudo, add “%2” as the last line of %3.</source>
+        <translation>Sur %1, sudo ne lit pas sudoers.d. Avec visudo, ajoutez «&#xa0;%2&#xa0;» en dernière ligne de %3.</translation>
+    </message>
+    <message>
+        <source>Remove the keys and rules of binome-monitor on %1</source>
+        <translation>Supprimer les clés et les règles de binome-monitor sur %1</translation>
+    </message>
+    <message>
+        <source>The rules were not removed.</source>
+        <translation>Les règles n’ont pas été supprimées.</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. The server accepts these key types: %3. For an RSA key, allow legacy algorithms for this machine</source>
+        <translation>Échec de l’authentification de %2 sur %1. Le serveur accepte ces types de clés&#xa0;: %3. Pour une clé RSA, autorisez les algorithmes obsolètes pour cette machine</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. The server does not accept %4 keys. Use an authorized key of one of these types: %3. RSA also requires legacy algorithms for this machine</source>
+        <translation>Échec de l’authentification de %2 sur %1. Le serveur n’accepte pas les clés %4. Utilisez une clé autorisée de l’un de ces types&#xa0;: %3. RSA exige en outre les algorithmes obsolètes pour cette machine</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Choose another key file, or check that the server has this key in ~/.ssh/authorized_keys and allows its type (PubkeyAcceptedAlgorithms)</source>
+        <translation>Échec de l’authentification de %2 sur %1. Tentatives&#xa0;: %3. Méthodes acceptées&#xa0;: %4. Choisissez un autre fichier de clé, ou vérifiez que le serveur a cette clé dans ~/.ssh/authorized_keys et qu’il autorise son type (PubkeyAcceptedAlgorithms)</translation>
+    </message>
+    <message>
+        <source>Login to %1 as %2 failed. The server does not accept %4 keys. Use an authorized key of one of these types: %3</source>
+        <translation>Échec de l’authentification de %2 sur %1. Le serveur n’accepte pas les clés %4. Utilisez une clé autorisée de l’un de ces types&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>%1. The server accepts these key types: %2</source>
+        <translation>%1. Le serveur accepte ces types de clés&#xa0;: %2</translation>
     </message>
 </context>
 <context>

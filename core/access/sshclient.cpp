@@ -46,6 +46,16 @@ QStringList plainFiles(QStringList files)
     return files;
 }
 
+QStringList configuredLegacyOptions(const SshSettings &settings)
+{
+    QStringList values;
+    for (const auto &[keyword, names] : settings.legacyAlgorithms.asKeyValueRange())
+        values << keyword + QStringLiteral("=+") + names.join(u',');
+    // Every release of ssh knows the earlier name of this option.
+    return values.replaceInStrings(QStringLiteral("pubkeyacceptedalgorithms"),
+                                   QStringLiteral("pubkeyacceptedkeytypes"));
+}
+
 // ssh reads its configuration again, but for the address instead of the alias. These options repeat
 // the result of the lookup, so that the terminal takes the same route as the session.
 QStringList configuredOptions(const SshEndpoint &endpoint, const SshSettings &settings)
@@ -67,6 +77,8 @@ QStringList configuredOptions(const SshEndpoint &endpoint, const SshSettings &se
         values << QStringLiteral("ProxyCommand=") + withEscapedTokens(settings.proxyCommand);
     else if (!endpoint.jump)
         values << QStringLiteral("ProxyCommand=none");
+    if (!endpoint.legacyAlgorithms) // the first value of an option wins
+        values << configuredLegacyOptions(settings);
     QStringList args;
     for (const QString &value : std::as_const(values))
         args << QStringLiteral("-o") << value;

@@ -16,9 +16,7 @@
 #include "core/model/prediction/clusterkind.h"
 
 #include <QCoreApplication>
-#include <QLoggingCategory>
 #include <QPointer>
-#include <QScopeGuard>
 #include <QTimer>
 
 namespace Ctl
@@ -142,8 +140,6 @@ private:
     void follow(const ActionRunPtr &run)
     {
         m_run = run;
-        // Many actions reboot a node, and a step that needs a lost connection reports it itself.
-        QLoggingCategory::setFilterRules(QStringLiteral("binome.ssh.info=false"));
         m_wait.begin(Message::tr("Repeat the pre-checks"));
         connect(run.get(), &ActionRun::stepEnded, this, [this](int step) {
             if (size_t(step) + 1 == m_plan.steps.size())
@@ -300,7 +296,6 @@ QString outcomeText(const Outcome &outcome)
 int runAction(const ClusterProfile &profile, const ActionOptions &options, MakePlanner make,
               const char *commandName)
 {
-    const auto restoreLog = qScopeGuard([] { QLoggingCategory::setFilterRules({}); });
     ActionCall call(profile, options, std::move(make), commandName);
     return QCoreApplication::exec();
 }

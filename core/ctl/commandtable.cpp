@@ -27,6 +27,7 @@
 #include "core/ctl/console.h"
 #include "core/ctl/language.h"
 #include "core/ctl/onecluster.h"
+#include "core/ctl/quietlog.h"
 
 #include <QCoreApplication>
 
@@ -146,6 +147,9 @@ int runProgram(QStringList arguments)
     if (!line.error().isEmpty())
         return reportUsageError(name, line);
     setBmcPasswordFile(line.value(bmcPasswordOption));
+    if (name == u"watch") // its standard error is the log of a service
+        return line.run();
+    const QuietLog quiet;
     return line.run();
 }
 } // namespace Ctl

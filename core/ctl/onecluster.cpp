@@ -41,6 +41,18 @@ BmcPasswordFile &bmcPasswordFile()
 }
 } // namespace
 
+void reportDeclinedSecret(const SecretQuestion &question)
+{
+    const char *messageSource = question.kind == SecretKind::BmcPassword
+        ? QT_TRANSLATE_NOOP("Core",
+                            "%1: the BMC password is missing or was refused; pass "
+                            "--bmc-password-file, or save it in the graphical interface")
+        : QT_TRANSLATE_NOOP("Core",
+                            "%1: a password is required; use a key or an agent, or save "
+                            "the password in the graphical interface");
+    printErrorLine(message(messageSource, {question.machine.text()}));
+}
+
 void declineSessionPrompts(Session &session, const QStringList &hostKeys)
 {
     QObject::connect(&session, &Session::hostKeyAsked, &session,
@@ -49,19 +61,11 @@ void declineSessionPrompts(Session &session, const QStringList &hostKeys)
                              pendingQuestion.id,
                              acceptsHostKey(pendingQuestion, hostKeys, session.profile().name));
                      });
-    QObject::connect(
-        &session, &Session::secretAsked, &session,
-        [&session](const SecretQuestion &pendingQuestion) {
-            const char *messageSource = pendingQuestion.kind == SecretKind::BmcPassword
-                ? QT_TRANSLATE_NOOP("Core",
-                                    "%1: the BMC password is missing or was refused; pass "
-                                    "--bmc-password-file, or save it in the graphical interface")
-                : QT_TRANSLATE_NOOP("Core",
-                                    "%1: a password is required; use a key or an agent, or save "
-                                    "the password in the graphical interface");
-            printErrorLine(message(messageSource, {pendingQuestion.machine.text()}));
-            session.answerSecret(pendingQuestion.id, std::nullopt, false);
-        });
+    QObject::connect(&session, &Session::secretAsked, &session,
+                     [&session](const SecretQuestion &pendingQuestion) {
+                         reportDeclinedSecret(pendingQuestion);
+                         session.answerSecret(pendingQuestion.id, std::nullopt, false);
+                     });
 }
 
 bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerprints,
@@ -204,6 +208,16 @@ bool OneCluster::isWaitingForGuestState()
     return std::chrono::milliseconds(m_uncertainSince.elapsed()) < uncertainStateTimeout;
 }
 
+void OneCluster::printConnectionErrors()
+{
+    const SnapshotPtr snapshot = m_session.store().current();
+    for (const Machine &machine : snapshot->machines) {
+        const std::optional<Error> &error = machine.contact.error;
+        if (error && error->kind != ErrorKind::Cancelled) // a declined prompt is already reported
+            printErrorLine(Message::tr("%1: %2", {machine.name.text(), MessageList{error->what}}));
+    }
+}
+
 void OneCluster::checkIfReady()
 {
     if ((!tryCompletePoll() || isWaitingForGuestState())
@@ -211,6 +225,8 @@ void OneCluster::checkIfReady()
         return;
     m_timer.stop();
     loadAcceptedSettings(m_session);
+    if (m_printsConnectionErrors)
+        printConnectionErrors();
     emit ready();
 }
 } // namespace Ctl

@@ -18,6 +18,8 @@ namespace Ctl
 bool acceptsHostKey(const Core::HostKeyQuestion &question, const QStringList &fingerprints,
                     const QString &cluster = {});
 
+// Prints which secret is missing, and how to provide it.
+void reportDeclinedSecret(const Core::SecretQuestion &question);
 // A script cannot answer prompts, so passwords must be in the keychain. `hostKeys`: fingerprints of
 // unknown host keys to accept.
 void declineSessionPrompts(Core::Session &session, const QStringList &hostKeys);
@@ -56,6 +58,9 @@ public:
                         std::chrono::seconds longestWait = readOnlyWaitLimit,
                         bool fencePaths = false, const QStringList &hostKeys = {});
     Core::Session &session() { return m_session; }
+    // Before ready(), the reason of each failed connection is printed. Call this if the command's
+    // own output gives it.
+    void omitConnectionErrors() { m_printsConnectionErrors = false; }
     // Call after ready(). Calls `done` once the results are in the snapshot. A path that has not
     // replied within `limit` stays untested.
     void testFencePaths(std::chrono::milliseconds limit, const std::function<void()> &done);
@@ -67,11 +72,13 @@ private:
     void checkIfReady();
     bool tryCompletePoll(); // requests the missing data
     bool isWaitingForGuestState();
+    void printConnectionErrors();
 
     Core::Session m_session;
     const std::chrono::seconds m_longestWait;
     const bool m_fencePaths;
     bool m_testingFencePaths = false; // testing the fence paths
+    bool m_printsConnectionErrors = true;
     QTimer m_timer;
     QElapsedTimer m_clock;
     QElapsedTimer m_uncertainSince; // since a guest was first suspected of running twice

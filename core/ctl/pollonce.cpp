@@ -18,6 +18,7 @@ namespace
 int pollProfile(const ClusterProfile &profile, const std::function<int(Session &session)> &report)
 {
     OneCluster polled(profile);
+    polled.omitConnectionErrors();
     QEventLoop loop;
     QObject::connect(&polled, &OneCluster::ready, &loop, &QEventLoop::quit);
     if (const int interrupted = loop.exec())

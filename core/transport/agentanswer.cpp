@@ -77,6 +77,16 @@ QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKe
     return head + identities->preferred.join();
 }
 
+QByteArrayList keyAlgorithmsIn(const QByteArray &answer)
+{
+    QByteArrayList names;
+    const AgentIdentities identities = parseAgentIdentities(answer, {}).value_or(AgentIdentities());
+    // An identity has at least its two lengths. Its key starts with the length of the name.
+    for (const QByteArray &identity : identities.others)
+        names << identity.mid(8, qFromBigEndian<quint32>(identity.constData() + 4));
+    return names;
+}
+
 bool isNonEmptyKeyList(const QByteArray &answer)
 {
     const std::optional<AgentIdentities> identities = parseAgentIdentities(answer, {});

@@ -10,6 +10,8 @@ namespace Core
 QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicKeys);
 // Like withKeysFirst(), but removes the other keys.
 QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKeys);
+// The algorithm name of each key in an agent's key list; empty for other replies.
+QByteArrayList keyAlgorithmsIn(const QByteArray &answer);
 // Whether the reply is a key list with at least one key.
 bool isNonEmptyKeyList(const QByteArray &answer);
 } // namespace Core

@@ -62,9 +62,20 @@ bool AgentRelay::relayOneRequest()
     if (!request || !m_agent->writeMessage(*request))
         return false;
     const std::optional<QByteArray> answer = m_agent->readMessage();
-    return answer
-        && m_library.writeMessage(m_use.preferredOnly
-                                      ? withOnlyKeys(*answer, m_use.preferredKeys)
-                                      : withKeysFirst(*answer, m_use.preferredKeys));
+    if (!answer)
+        return false;
+    const QByteArray relayed = m_use.preferredOnly ? withOnlyKeys(*answer, m_use.preferredKeys)
+                                                   : withKeysFirst(*answer, m_use.preferredKeys);
+    {
+        const std::lock_guard lock(m_mutex);
+        m_offeredAlgorithms << keyAlgorithmsIn(relayed);
+    }
+    return m_library.writeMessage(relayed);
+}
+
+QByteArrayList AgentRelay::offeredAlgorithms() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_offeredAlgorithms;
 }
 } // namespace Core

@@ -8,6 +8,7 @@
 #include <QByteArrayList>
 #include <QStringList>
 
+#include <mutex>
 #include <thread>
 
 namespace Core
@@ -30,12 +31,16 @@ public:
     ~AgentRelay();
     Q_DISABLE_COPY_MOVE(AgentRelay)
 
+    QByteArrayList offeredAlgorithms() const; // of the keys that libssh has received
+
 private:
     bool relayOneRequest();
 
     AgentSocket m_library;
     const std::unique_ptr<AgentStream> m_agent;
     const AgentOptions m_use;
+    mutable std::mutex m_mutex;
+    QByteArrayList m_offeredAlgorithms; // guarded by m_mutex
     std::jthread m_thread;
 };
 } // namespace Core

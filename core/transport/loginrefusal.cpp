@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/loginrefusal.h"
 
+#include "core/base/messagecatalog.h"
+#include "core/transport/keytypes.h"
+
 #include <QFileInfo>
 
 #include <libssh/libssh.h>
@@ -12,6 +15,15 @@ namespace Core
 {
 namespace
 {
+constexpr auto rsaNeedsLegacyText = QT_TRANSLATE_NOOP(
+    "Core",
+    "Login to %1 as %2 failed. The server accepts these key types: %3. For an RSA key, allow "
+    "legacy algorithms for this machine");
+constexpr auto wrongOldKeyTypeText = QT_TRANSLATE_NOOP(
+    "Core",
+    "Login to %1 as %2 failed. The server does not accept %4 keys. Use an authorized key of one of "
+    "these types: %3. RSA also requires legacy algorithms for this machine");
+
 // Uses the names that ssh prints: "Permission denied (publickey,password)".
 QString authMethodNames(int methods)
 {
@@ -40,13 +52,8 @@ const char *loginRefusalText(const RefusedLogin &login)
 {
     const bool secretTried
         = std::any_of(login.tried.cbegin(), login.tried.cend(), isPasswordMethod);
-    const bool keyTried = !std::all_of(login.tried.cbegin(), login.tried.cend(), isPasswordMethod);
-    if (login.oldSignatures == OldSignatures::NotAllowed)
-        return QT_TRANSLATE_NOOP(
-            "Core",
-            "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. The server accepts RSA "
-            "keys only with legacy algorithms. Allow legacy algorithms for this machine");
-    if (login.oldSignatures == OldSignatures::PerhapsForbidden && keyTried)
+    if (login.oldSignatures == OldSignatures::PerhapsForbidden
+        && login.triedKeyTypes.contains(rsaKeyType))
         return QT_TRANSLATE_NOOP("Core",
                                  "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. This "
                                  "computer's crypto policy may forbid old RSA signatures. Use an "
@@ -64,7 +71,8 @@ const char *loginRefusalText(const RefusedLogin &login)
     return QT_TRANSLATE_NOOP(
         "Core",
         "Login to %1 as %2 failed. Tried: %3. Accepted methods: %4. Choose another key file, or "
-        "add this key to ~/.ssh/authorized_keys on the server");
+        "check that the server has this key in ~/.ssh/authorized_keys and allows its type "
+        "(PubkeyAcceptedAlgorithms)");
 }
 } // namespace
 
@@ -73,11 +81,47 @@ bool hasCryptoPolicy()
     return QFileInfo::exists(QStringLiteral("/etc/crypto-policies/config"));
 }
 
+Message keyTypeAdvice(const RefusedLogin &login)
+{
+    const QString separator = QStringLiteral(", ");
+    QList<Argument> args{login.host, login.user, login.acceptedKeyTypes.join(separator)};
+    const bool rsaNeedsLegacy = login.oldSignatures == OldSignatures::NotAllowed;
+    if (rsaNeedsLegacy && login.triedKeyTypes.contains(rsaKeyType))
+        return message(rsaNeedsLegacyText, args);
+    const auto isAccepted
+        = [&login](const QString &type) { return login.acceptedKeyTypes.contains(type); };
+    if (login.acceptedKeyTypes.isEmpty() || login.triedKeyTypes.isEmpty()
+        || std::ranges::any_of(login.triedKeyTypes, isAccepted))
+        return {};
+    args << login.triedKeyTypes.join(separator);
+    if (rsaNeedsLegacy)
+        return message(wrongOldKeyTypeText, args);
+    return Message::tr("Login to %1 as %2 failed. The server does not accept %4 keys. Use an "
+                       "authorized key of one of these types: %3",
+                       args);
+}
+
+Message onlyLegacyAlgorithmsMessage()
+{
+    return Message::tr("%1 offers only legacy SSH algorithms. To connect anyway, "
+                       "allow legacy algorithms for this machine");
+}
+
+bool advisesLegacyAlgorithms(const Message &what)
+{
+    const QStringList codes{codeOf(onlyLegacyAlgorithmsMessage()),
+                            codeOf(message(rsaNeedsLegacyText)),
+                            codeOf(message(wrongOldKeyTypeText))};
+    return codes.contains(codeOf(what));
+}
+
 Error loginRefusedError(const RefusedLogin &login)
 {
+    if (const Message advice = keyTypeAdvice(login); !advice.isEmpty())
+        return {ErrorKind::AuthRefused, advice, login.detail};
     const QString accepted = authMethodNames(login.accepted);
     const bool takesKeys = (login.accepted & SSH_AUTH_METHOD_PUBLICKEY) != 0;
-    const Message what = !login.tried.isEmpty()
+    Message what = !login.tried.isEmpty()
         ? message(loginRefusalText(login),
                   {login.host, login.user, login.tried.join(QStringLiteral(", ")), accepted})
         : message(
@@ -88,6 +132,12 @@ Error loginRefusedError(const RefusedLogin &login)
                                           "%1 accepts only %2, which Binôme does not support. "
                                           "Allow keys or passwords in its sshd_config"),
             {login.host, accepted});
+    // Some of the keys have an accepted type, so the advice applies to those.
+    const auto isRejected
+        = [&login](const QString &type) { return !login.acceptedKeyTypes.contains(type); };
+    if (!login.acceptedKeyTypes.isEmpty() && std::ranges::any_of(login.triedKeyTypes, isRejected))
+        what = Message::tr("%1. The server accepts these key types: %2",
+                           {MessageList{what}, login.acceptedKeyTypes.join(QStringLiteral(", "))});
     return {ErrorKind::AuthRefused, what, login.detail};
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/log.h"
 #include "core/transport/hostrecords.h"
+#include "core/transport/loginrefusal.h"
 #include "core/transport/sshalgorithms.h"
 #include "core/transport/sshlog.h"
 #include "core/transport/sshlogin.h"
@@ -89,8 +90,7 @@ Message algorithmMismatchMessage(const SshEndpoint &endpoint, const QString &det
                            "library. Add curve25519-sha256 to KexAlgorithms in its sshd_config");
     if (mismatch == AlgorithmMismatch::Unsupported || endpoint.legacyAlgorithms)
         return Message::tr("%1 and Binôme have no SSH algorithm in common");
-    return Message::tr("%1 offers only legacy SSH algorithms. To connect anyway, "
-                       "allow legacy algorithms for this machine");
+    return onlyLegacyAlgorithmsMessage();
 }
 
 Error keyExchangeError(const SshEndpoint &endpoint, ssh_session session, const QByteArray &greeting,
@@ -180,12 +180,17 @@ QByteArray peekServerBanner(SocketFd fd, const SshControl &control, milliseconds
     return greeting;
 }
 
-Expected<SshHandle> exchangeKeys(const SshEndpoint &endpoint, const QByteArrayList &keyTypes,
-                                 OwnedSocket socket, SshControl &control)
+struct KeyedSession {
+    SshHandle handle;
+    QByteArray announcedSignatures; // empty if they have not arrived yet
+};
+
+Expected<KeyedSession> exchangeKeys(const SshEndpoint &endpoint, const QByteArrayList &keyTypes,
+                                    OwnedSocket socket, SshControl &control)
 {
     SshHandle session(ssh_new());
     if (!session || !setOptions(session.get(), endpoint)
-        || !setAlgorithms(session.get(), endpoint.legacyAlgorithms, keyTypes))
+        || !setAlgorithms(session.get(), endpoint, keyTypes))
         return failure(ErrorKind::Internal,
                        Message::tr("The SSH library rejected the connection settings"),
                        libraryError(session.get()));
@@ -195,7 +200,7 @@ Expected<SshHandle> exchangeKeys(const SshEndpoint &endpoint, const QByteArrayLi
     ssh_options_set(session.get(), SSH_OPTIONS_FD, &fd);
     const SshLog log({noMatch, badSignature});
     if (ssh_connect(session.get()) == SSH_OK)
-        return session;
+        return KeyedSession{std::move(session), log.announcedSignatures()};
     const Error error = control.stopped()
         ? connectionClosedError()
         : keyExchangeError(endpoint, session.get(), greeting, log.reason(session.get()));
@@ -231,15 +236,16 @@ Expected<SshHandle> establishSshSession(const SshEndpoint &endpoint, OwnedSocket
         return tl::unexpected(records.error());
     auto session = exchangeKeys(endpoint, records->keyTypes(), std::move(socket), control);
     if (!session)
-        return session;
-    auto result = verifyServerHostKey(endpoint, *records, session->get(), worker);
+        return tl::unexpected(session.error());
+    ssh_session handle = session->handle.get();
+    auto result = verifyServerHostKey(endpoint, *records, handle, worker);
     if (result) {
         // Keep it short: libssh 0.10.6 waits for the timeout even after the server disconnects.
-        setTimeout(session->get(), endpoint.times.login / 80);
-        result = SshLogin(session->get(), endpoint, worker).run();
+        setTimeout(handle, endpoint.times.login / 80);
+        result = SshLogin(handle, endpoint, worker, session->announcedSignatures).run();
     }
     if (result)
-        return session;
+        return std::move(session->handle);
     control.unguard();
     return tl::unexpected(control.stopped() ? connectionClosedError() : result.error());
 }

@@ -32,6 +32,8 @@ void SshLog::take(int, const char *, const char *text, void *self)
     if (!log || log->found())
         return;
     const QString line = QString::fromUtf8(text);
+    if (line.contains(u"Extension: server-sig-algs=<"))
+        log->m_announcedSignatures = line.section(u'<', 1).section(u'>', 0, 0).toLatin1();
     for (const QString &phrase : log->m_phrases) {
         if (const qsizetype at = line.indexOf(phrase); at >= 0)
             log->m_found = line.mid(at).trimmed();

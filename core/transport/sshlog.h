@@ -21,11 +21,14 @@ public:
     // The first matching log line, from the phrase onward; if none matched, the last error.
     QString reason(ssh_session session) const;
     bool found() const { return !m_found.isEmpty(); }
+    // The server's extension server-sig-algs, for which libssh has no function; empty if not seen.
+    QByteArray announcedSignatures() const { return m_announcedSignatures; }
 
 private:
     static void take(int priority, const char *function, const char *text, void *self);
 
     const QStringList m_phrases;
     QString m_found;
+    QByteArray m_announcedSignatures;
 };
 } // namespace Core

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/sshlogin.h"
 
+#include "core/transport/keytypes.h"
 #include "core/transport/loginprompt.h"
+#include "core/transport/sshalgorithms.h"
 #include "core/transport/sshcontrol.h"
 #include "core/transport/sshkeyfiles.h"
 #include "core/transport/sshplatform.h"
@@ -22,10 +24,12 @@ const QString agentName = QStringLiteral("agent"); // shown in the list of tried
 constexpr int mostRounds = 8; // limit on consecutive partial successes; real servers need fewer
 } // namespace
 
-SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker)
+SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker,
+                   QByteArray announcedSignatures)
     : m_session(session), m_endpoint(endpoint),
       m_settings(endpoint.settings ? *endpoint.settings : SshSettings()), m_worker(worker),
-      m_user(endpoint.user.toUtf8()), m_disconnectLog({QStringLiteral("SSH_MSG_DISCONNECT")})
+      m_user(endpoint.user.toUtf8()), m_disconnectLog({QStringLiteral("SSH_MSG_DISCONNECT")}),
+      m_announcedSignatures(std::move(announcedSignatures))
 {
 }
 
@@ -171,6 +175,12 @@ void SshLogin::recordTriedMethod(const QString &how)
         m_tried.append(how);
 }
 
+void SshLogin::recordTriedKey(const QString &path, const SshKey &key)
+{
+    recordTriedMethod(path);
+    m_triedAlgorithms << ssh_key_type_to_char(ssh_key_type(key.get()));
+}
+
 SshLogin::Outcome SshLogin::tryAgentKeys()
 {
     if (m_endpoint.withoutAgent || m_acceptedKeys.contains(agentName))
@@ -216,7 +226,7 @@ SshLogin::Outcome SshLogin::tryKeyFile(const QString &path, bool mayAsk)
 
 SshLogin::Outcome SshLogin::tryPrivateKey(const QString &path, const SshKey &key)
 {
-    recordTriedMethod(path);
+    recordTriedKey(path, key);
     auto outcome = Outcome::Denied;
     for (const SshKey &certificate : certificatesFor(key, certificateFiles())) {
         if (outcome == Outcome::Denied)
@@ -242,7 +252,7 @@ bool SshLogin::serverAcceptsKey(const QString &path)
     const SshKey key = loadPublicKey(path);
     if (!key)
         return namedKeyFiles().contains(path);
-    recordTriedMethod(path);
+    recordTriedKey(path, key);
     const auto isTaken = [this](const SshKey &offer) {
         const auto ask = [&] {
             return ssh_userauth_try_publickey(m_session, m_user.constData(), offer.get());
@@ -360,17 +370,44 @@ OldSignatures SshLogin::oldSignatures() const
     if (!serverOffers(SSH_AUTH_METHOD_PUBLICKEY) || version <= 0
         || version >= SSH_VERSION_INT(7, 2, 0))
         return OldSignatures::NotNeeded;
-    if (!m_endpoint.legacyAlgorithms)
+    if (!allowsOldKeySignatures(m_endpoint))
         return OldSignatures::NotAllowed;
     return hasCryptoPolicy() ? OldSignatures::PerhapsForbidden : OldSignatures::NotNeeded;
+}
+
+RefusedLogin SshLogin::refusedLogin() const
+{
+    QStringList triedTypes;
+    for (const QByteArray &algorithm :
+         m_triedAlgorithms + (m_agent ? m_agent->offeredAlgorithms() : QByteArrayList()))
+        triedTypes << keyTypeOf(algorithm);
+    triedTypes.removeAll(QString());
+    triedTypes.removeDuplicates();
+    const QByteArray announced = m_announcedSignatures.isEmpty()
+        ? m_disconnectLog.announcedSignatures()
+        : m_announcedSignatures;
+    return {.host = m_endpoint.host,
+            .user = m_endpoint.user,
+            .tried = m_tried,
+            .accepted = ssh_userauth_list(m_session, nullptr),
+            .oldSignatures = oldSignatures(),
+            .detail
+            = (QStringList(m_disconnectLog.reason(m_session)) + m_serverMessages).join(u'\n'),
+            .triedKeyTypes = triedTypes,
+            .acceptedKeyTypes = acceptedKeyTypes(ssh_get_openssh_version(m_session), announced)};
 }
 
 Error SshLogin::refusal(Outcome outcome) const
 {
     const QString detail = m_disconnectLog.reason(m_session);
-    if (outcome == Outcome::GivenUp)
+    if (outcome == Outcome::GivenUp) {
+        // A declined password prompt must not hide why the key could not work.
+        if (const Message advice = keyTypeAdvice(refusedLogin());
+            !advice.isEmpty() && !m_worker.stopped())
+            return {ErrorKind::Cancelled, advice, {}};
         return sshError(m_endpoint, ErrorKind::Cancelled,
                         Message::tr("The login to %1 was cancelled"));
+    }
     if (m_timedOut)
         return sshError(m_endpoint, ErrorKind::Timeout,
                         Message::tr("The SSH server on %1, port %2 is not responding"), detail);
@@ -381,8 +418,6 @@ Error SshLogin::refusal(Outcome outcome) const
                         Message::tr("%1 closed the connection during the login"), detail);
     if (const std::optional<Message> problem = keyFormatProblem())
         return {ErrorKind::AuthRefused, *problem, detail};
-    return loginRefusedError({m_endpoint.host, m_endpoint.user, m_tried,
-                              ssh_userauth_list(m_session, nullptr), oldSignatures(),
-                              (QStringList(detail) + m_serverMessages).join(u'\n')});
+    return loginRefusedError(refusedLogin());
 }
 } // namespace Core

@@ -27,7 +27,9 @@ class SshWorker;
 class SshLogin
 {
 public:
-    SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker);
+    // `announcedSignatures`: see SshLog; empty if the key exchange ended before they arrived.
+    SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker,
+             QByteArray announcedSignatures);
     // Errors: AuthRefused, with the methods tried; Cancelled if the user cancelled; Unreachable if
     // the server disconnected without a message; Timeout if it stopped responding.
     Expected<void> run();
@@ -41,6 +43,7 @@ private:
     Outcome outcomeOf(int result);
     bool serverOffers(int methods) const; // whether the server offers any of them
     void recordTriedMethod(const QString &how);
+    void recordTriedKey(const QString &path, const SshKey &key);
 
     Outcome tryAgentKeys();
     Outcome tryUnencryptedKeys() { return tryKeyFiles(false); }
@@ -59,6 +62,7 @@ private:
     void appendServerMessage(const QString &serverText);
     SecretQuestion question(SecretKind kind, const QString &prompt, int attempt);
     OldSignatures oldSignatures() const;
+    RefusedLogin refusedLogin() const;
     Error refusal(Outcome outcome) const;
     bool didAgentExhaustAttempts() const;
     QStringList namedKeyFiles() const; // from the profile, then from the OpenSSH configuration
@@ -72,8 +76,10 @@ private:
     SshWorker &m_worker;
     const QByteArray m_user; // not an option of the session: libssh takes no "DOMAIN\\user" there
     const SshLog m_disconnectLog; // captures the server's disconnect message
+    const QByteArray m_announcedSignatures;
     std::unique_ptr<AgentRelay> m_agent;
     QStringList m_tried;
+    QByteArrayList m_triedAlgorithms; // of the key files in m_tried
     QStringList m_serverMessages; // server text other than prompts, not shown yet
     bool m_bannerRead = false;
     bool m_timedOut = false; // the server gave no answer in time

@@ -150,6 +150,7 @@ private:
                 return apply(borrowed);
             SshSettings merged = addressSettings;
             merged.identityFiles << borrowed.identityFiles;
+            merged.legacyAlgorithms.insert(borrowed.legacyAlgorithms);
             m_hop.configName = address.text();
             apply(merged);
         });

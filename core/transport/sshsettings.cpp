@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/sshsettings.h"
 
+#include "core/transport/sshalgorithms.h"
 #include "core/transport/sshdestination.h"
 #include "core/transport/sshplatform.h"
 
@@ -179,6 +180,10 @@ void applySshOption(SshSettings &settings, const QString &key, const QString &pr
         settings.revokedKeysFile = value;
     else if (key == u"userknownhostsfile" || key == u"globalknownhostsfile")
         settings.knownHostsFiles << knownHostsPaths(value);
+    else if (key == u"pubkeyacceptedkeytypes") // its name before OpenSSH 8.5
+        applySshOption(settings, u"pubkeyacceptedalgorithms"_s, printed);
+    else if (const QStringList names = legacyAlgorithmsIn(key, value); !names.isEmpty())
+        settings.legacyAlgorithms.insert(key, names);
 }
 
 Expected<SshSettings> parseSshSettings(const QByteArray &output)

@@ -4,6 +4,7 @@
 
 #include "core/transport/sshendpoint.h"
 
+#include <QMap>
 #include <QStringList>
 
 #include <optional>
@@ -26,6 +27,8 @@ struct SshSettings {
     QString hostKeyAlias;
     QStringList knownHostsFiles; // the user's and the system's; never written
     QString revokedKeysFile;
+    // The legacy algorithms that the configuration enables, by lower-case keyword.
+    QMap<QString, QStringList> legacyAlgorithms;
 
     bool hasProxy() const { return !proxyJump.isEmpty() || !proxyCommand.isEmpty(); }
     bool hasProxyOrKeys() const { return hasProxy() || !identityFiles.isEmpty() || agentSocket; }

@@ -234,6 +234,9 @@ void Connection::serve(ssh_bind bind, socket_t fd)
     setCallbacks();
     if (ssh_handle_key_exchange(m_session) != SSH_OK)
         return;
+    // libssh would not answer a key of a type that it has not announced.
+    if (!m_behaviour.keyAlgorithms.isEmpty())
+        ssh_options_set(m_session, SSH_OPTIONS_PUBLICKEY_ACCEPTED_TYPES, "ssh-ed25519");
     QEventLoop processes; // needed because this is not a Qt thread
     m_joined = ssh_event_add_session(m_event, m_session) == SSH_OK;
     while (!m_stop && ssh_is_connected(m_session) != 0) {
@@ -287,6 +290,9 @@ SshServer::SshServer(SshServerBehaviour behaviour, QObject *parent)
     if (!m_behaviour.version.isEmpty())
         ssh_bind_options_set(m_bind->bind, SSH_BIND_OPTIONS_BANNER,
                              m_behaviour.version.constData());
+    if (!m_behaviour.keyAlgorithms.isEmpty())
+        ssh_bind_options_set(m_bind->bind, SSH_BIND_OPTIONS_PUBKEY_ACCEPTED_KEY_TYPES,
+                             m_behaviour.keyAlgorithms.constData());
     listen(QHostAddress::LocalHost);
 }
 

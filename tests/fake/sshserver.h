@@ -35,6 +35,7 @@ struct SshServerBehaviour {
     bool cut = false; // drops the connection after the last piece
     int exitStatus = 0;
     QByteArray version; // follows "SSH-2.0-"; libssh's default if empty
+    QByteArray keyAlgorithms; // announced for logins; libssh's default if empty
 };
 
 // An SSH server on libssh's server side, on a loopback port that the system chooses, with a host

@@ -10,7 +10,7 @@ binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster LONG tst
         tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_safestate tst_setupfiles tst_splitbrainscripts
         tst_overlappingsteps tst_stopwatching tst_changenotifications tst_unseeneffect tst_unuseddisk tst_externalaccess
         tst_lossinmaintenance tst_pairrulescript tst_unknownjobs
-        tst_stayawake tst_toolvariants tst_backupproblems tst_guestfit tst_guestneeds tst_corosyncstart tst_poolfaults)
+        tst_stayawake tst_toolvariants tst_monitorlogin tst_quietlog tst_backupproblems tst_guestfit tst_guestneeds tst_corosyncstart tst_poolfaults)
 add_dependencies(unit_tests binomectl)
 if(NOT WIN32) # these tests wait for shells, for up to a minute
     set_tests_properties(unit.tst_actionlock unit.tst_collector unit.tst_freshsnapshot unit.tst_guestorder

@@ -8,6 +8,7 @@
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/session/clusterfinder.h"
+#include "core/transport/loginrefusal.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -22,6 +23,9 @@ namespace
 {
 constexpr Option identityOption{"--identity", "FILE",
                                 QT_TRANSLATE_NOOP("Core", "Log in with this private key.")};
+constexpr Option legacyAlgorithmsOption{
+    "--legacy-algorithms", "",
+    QT_TRANSLATE_NOOP("Core", "Allow the SSH algorithms of old servers, such as Proxmox VE 3.")};
 constexpr Option roleOption{
     "--role", "ROLE",
     QT_TRANSLATE_NOOP("Core", "observer (the default), operator or administrator."),
@@ -35,9 +39,11 @@ Expected<Discovery> discover(const ProfileMachine &first, const QStringList &hos
                      [&](const HostKeyQuestion &question) {
                          finder.answerHostKey(question.id, acceptsHostKey(question, hostKeys));
                      });
-    QObject::connect(
-        &finder, &ClusterFinder::secretAsked, &finder,
-        [&](const SecretQuestion &question) { finder.answerSecret(question.id, {}, false); });
+    QObject::connect(&finder, &ClusterFinder::secretAsked, &finder,
+                     [&](const SecretQuestion &question) {
+                         reportDeclinedSecret(question);
+                         finder.answerSecret(question.id, {}, false);
+                     });
     QObject::connect(&finder, &ClusterFinder::found, &finder,
                      [&](const Expected<Discovery> &found) {
                          result = found;
@@ -48,10 +54,20 @@ Expected<Discovery> discover(const ProfileMachine &first, const QStringList &hos
     return result;
 }
 
+int reportFailedDiscovery(const Error &error)
+{
+    printErrorLine(error.what);
+    if (advisesLegacyAlgorithms(error.what))
+        printErrorLine(Message::tr("To allow legacy algorithms, add %1",
+                                   {QString::fromLatin1(legacyAlgorithmsOption.name)}));
+    return error.kind == ErrorKind::Unreachable ? CannotReach : NotAllowed;
+}
+
+// `login` has the settings that the options give to every machine.
 // Returns an exit code if the machines cannot be read. Several addresses are taken as the nodes of
 // a new cluster.
 std::variant<ClusterProfile, int> profileFromMachines(const QStringList &addresses,
-                                                      const QString &identity,
+                                                      const ProfileMachine &login,
                                                       const QStringList &hostKeys)
 {
     ClusterProfile profile;
@@ -61,7 +77,8 @@ std::variant<ClusterProfile, int> profileFromMachines(const QStringList &address
                              .address = written.host,
                              .port = written.port.value_or(22),
                              .user = written.user.isEmpty() ? u"root"_s : written.user,
-                             .identityFile = identity};
+                             .identityFile = login.identityFile,
+                             .legacyAlgorithms = login.legacyAlgorithms};
         first.elevation = first.user == u"root" ? Elevation::None : Elevation::Sudo;
         if (profileValidationError({.name = u"new"_s, .machines = {first}}))
             return wrongUsage(Message::tr("“%1” is not an address or a host name.", {text}),
@@ -69,8 +86,7 @@ std::variant<ClusterProfile, int> profileFromMachines(const QStringList &address
         first.name = NodeName(written.host);
         const Expected<Discovery> found = discover(first, hostKeys);
         if (!found)
-            return ended(found.error().kind == ErrorKind::Unreachable ? CannotReach : NotAllowed,
-                         found.error().what);
+            return reportFailedDiscovery(found.error());
         if (found->isBare != (addresses.size() == 2))
             return ended(
                 NotAllowed,
@@ -90,6 +106,7 @@ std::variant<ClusterProfile, int> profileFromMachines(const QStringList &address
 int trustMachines(const ClusterProfile &profile, const QStringList &fingerprints)
 {
     OneCluster cluster(withoutBmcs(profile), readOnlyWaitLimit, false, fingerprints);
+    cluster.omitConnectionErrors();
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
     QCoreApplication::exec();
     int code = Done;
@@ -99,7 +116,11 @@ int trustMachines(const ClusterProfile &profile, const QStringList &fingerprints
             printMessage(Message::tr("%1: connected", {machine.name.text()}));
             continue;
         }
-        printErrorLine(Message::tr("%1 is not connected", {machine.name.text()}));
+        if (const std::optional<Error> &error = machine.contact.error)
+            printErrorLine(Message::tr("%1 is not connected: %2",
+                                       {machine.name.text(), MessageList{error->what}}));
+        else
+            printErrorLine(Message::tr("%1 is not connected", {machine.name.text()}));
         if (code != NotAllowed)
             code = machine.contact.state == ContactState::Refused ? NotAllowed : CannotReach;
     }
@@ -124,8 +145,10 @@ int runAdd(const CommandLine &line)
     const QString name = line.argument("CLUSTER");
     if (QFileInfo::exists(profilePath(name)))
         return ended(NotAllowed, Message::tr("A cluster named %1 already exists.", {name}));
-    std::variant<ClusterProfile, int> found = profileFromMachines(
-        addresses, identity ? QFileInfo(*identity).absoluteFilePath() : QString(), hostKeys);
+    const ProfileMachine login{.identityFile
+                               = identity ? QFileInfo(*identity).absoluteFilePath() : QString(),
+                               .legacyAlgorithms = line.has(legacyAlgorithmsOption)};
+    std::variant<ClusterProfile, int> found = profileFromMachines(addresses, login, hostKeys);
     if (const int *failed = std::get_if<int>(&found))
         return *failed;
     auto &profile = std::get<ClusterProfile>(found);
@@ -168,7 +191,7 @@ std::optional<int> checkFingerprints(const QStringList &fingerprints, const char
 
 QList<Form> addClusterForms()
 {
-    const QList<Option> options{identityOption, hostKeyOption, roleOption};
+    const QList<Option> options{identityOption, hostKeyOption, legacyAlgorithmsOption, roleOption};
     return {{"CLUSTER add ADDRESS",
              QT_TRANSLATE_NOOP("Core", "Discover and save the cluster of that node."),
              options,

@@ -71,6 +71,7 @@ QList<CheckItem> pollForCheck(const ClusterProfile &profile, const CheckRequest 
     const bool needsFencePaths
         = request.only.isEmpty() || request.only == u"failover" || request.only == u"other";
     OneCluster cluster(profile, request.timeout, needsFencePaths);
+    cluster.omitConnectionErrors();
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
     QCoreApplication::exec();
     loadStoredIncidents(cluster.session());

@@ -70,6 +70,7 @@ public:
           m_json(line.has(jsonOption)), m_watch(line.has(watchOption)),
           m_cluster(profile, readOnlyWaitLimit, !m_watch)
     {
+        m_cluster.omitConnectionErrors();
         connect(&m_cluster, &OneCluster::ready, this, &StatusObserver::begin);
         if (!m_watch)
             return;
