@@ -36,7 +36,7 @@ template <typename Test> NodeName onlyNodeThat(const ClusterConfig &config, cons
 }
 
 // A stopped cluster names no node. The host name and the addresses then decide, as they do when
-// corosync or cman starts.
+// the cluster software starts.
 NodeName findOwnNodeName(const DiscoveredNode &machine)
 {
     const auto withName = [&machine](const QString &name) {
