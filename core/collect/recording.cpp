@@ -143,7 +143,9 @@ Record RecordingWriter::redactedRecord(const Record &record)
     if (!result)
         return record;
     Seen &seen = m_seen[{result->machine, result->probe}];
-    if (seen.output != result->output || seen.errors != result->errors || result->error) {
+    const bool isFirst = seen.clean.probe.isEmpty();
+    if (isFirst || seen.output != result->output || seen.errors != result->errors
+        || result->error) {
         seen = {result->output, result->errors, withoutSecrets(*result)};
     } else {
         seen.clean.exitCode = result->exitCode;
