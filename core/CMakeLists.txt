@@ -61,6 +61,8 @@ set_source_files_properties(config/settingkeys.cpp PROPERTIES
     COMPILE_DEFINITIONS BINOME_UPDATE_ADDRESS="${BINOME_UPDATE_ADDRESS}")
 file(GLOB schemas CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/schema/*.words ${CMAKE_SOURCE_DIR}/resources/schema/*.settings)
 qt_add_resources(binome_core schema PREFIX /schema BASE ${CMAKE_SOURCE_DIR}/resources/schema FILES ${schemas})
+qt_add_resources(binome_core vocabulary PREFIX /vocabulary BASE ${CMAKE_SOURCE_DIR}/resources/vocabulary
+    FILES ${CMAKE_SOURCE_DIR}/resources/vocabulary/binome.words ${CMAKE_SOURCE_DIR}/resources/vocabulary/tools.words)
 qt_add_resources(binome_core messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/translations
     FILES ${CMAKE_SOURCE_DIR}/translations/messages.jsonl)
 file(GLOB node_scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/node/*.pl ${CMAKE_SOURCE_DIR}/resources/node/*.sh

@@ -436,6 +436,13 @@
             <numerusform>%2 is offline; %n guests starting on %1 (%3)</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n file</numerusform>
+            <numerusform>%n files</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::AllClustersPage</name>

@@ -19219,6 +19219,7 @@
     </message>
     <message>
         <source>Passwords are removed. Names and addresses are included.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Les mots de passe sont retirés. Les noms et les adresses sont conservés.</translation>
     </message>
     <message>
@@ -24195,6 +24196,53 @@
     <message>
         <source>%1. The server accepts these key types: %2</source>
         <translation>%1. Le serveur accepte ces types de clés&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Replace names and addresses, and leave out the logs.</source>
+        <translation>Remplacer les noms et les adresses, et omettre les journaux.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n fichier</numerusform>
+            <numerusform>%n fichiers</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Passwords are always removed. Binôme does not send the archive anywhere.</source>
+        <translation>Les mots de passe sont toujours supprimés. Binôme n’envoie l’archive nulle part.</translation>
+    </message>
+    <message>
+        <source>Passwords are removed. Names, addresses, logins, serial numbers and logs are included.</source>
+        <translation>Les mots de passe sont supprimés. Les noms, adresses, identifiants, numéros de série et journaux sont inclus.</translation>
+    </message>
+    <message>
+        <source>Binôme sends nothing. Review the files before you share them.</source>
+        <translation>Binôme n’envoie rien. Relisez les fichiers avant de les transmettre.</translation>
+    </message>
+    <message>
+        <source>Names, addresses, logins and serial numbers are replaced. Passwords, comments, the events, the audit log and the program log are left out.</source>
+        <translation>Les noms, adresses, identifiants et numéros de série sont remplacés. Les mots de passe, les commentaires, les événements, le journal d’audit et le journal du programme sont omis.</translation>
+    </message>
+    <message>
+        <source>Guest IDs, sizes, times, versions and the vocabulary of the cluster&apos;s tools are kept, including in their error messages.</source>
+        <translation>Les ID des VM et conteneurs, les tailles, les dates, les versions et le vocabulaire des outils du cluster sont conservés, y compris dans leurs messages d’erreur.</translation>
+    </message>
+    <message>
+        <source>These names are kept, because the tools use the same words: %1.</source>
+        <translation>Ces noms sont conservés, car les outils emploient les mêmes mots&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>New names of the machines (this list is not in the bundle): %1.</source>
+        <translation>Nouveaux noms des machines (cette liste ne figure pas dans l’archive)&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Checked: the anonymized snapshot gives the same verdicts and problems as the original.</source>
+        <translation>Vérifié&#xa0;: l’instantané anonymisé donne les mêmes verdicts et les mêmes problèmes que l’original.</translation>
+    </message>
+    <message>
+        <source>Warning: the anonymized snapshot gives other verdicts or problems than the original. Mention this when you send it.</source>
+        <translation>Attention&#xa0;: l’instantané anonymisé ne donne pas les mêmes verdicts ou problèmes que l’original. Signalez-le lors de l’envoi.</translation>
     </message>
 </context>
 <context>
@@ -29395,26 +29443,6 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <translation>Terminal</translation>
     </message>
     <message>
-        <source>Save the diagnostic bundle</source>
-        <translation>Enregistrer l’archive de diagnostic</translation>
-    </message>
-    <message>
-        <source>ZIP archives (*.zip)</source>
-        <translation>Archives ZIP (*.zip)</translation>
-    </message>
-    <message>
-        <source>Diagnostic bundle</source>
-        <translation>Archive de diagnostic</translation>
-    </message>
-    <message>
-        <source>Saved in %1.</source>
-        <translation>Enregistré dans&#xa0;%1.</translation>
-    </message>
-    <message>
-        <source>Passwords were removed. The bundle contains host names and addresses: review it before you share it.</source>
-        <translation>Les mots de passe ont été retirés. L’archive contient des noms d’hôtes et des adresses&#xa0;: vérifiez son contenu avant de la transmettre.</translation>
-    </message>
-    <message>
         <source>Serial console through the BMC. To exit, press Enter, then type ~ and a period. You will now be prompted for the BMC password.</source>
         <translation>Console série par la carte IPMI. Pour quitter, appuyez sur Entrée, puis tapez ~ et un point. Le mot de passe de la carte va être demandé.</translation>
     </message>
@@ -33914,6 +33942,53 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>suspended</source>
         <translation>suspendu</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::BundleDialog</name>
+    <message>
+        <source>Diagnostic bundle</source>
+        <translation>Archive de diagnostic</translation>
+    </message>
+    <message>
+        <source>&amp;Anonymize names, addresses, logins and serial numbers</source>
+        <translation>&amp;Anonymiser les noms, adresses, identifiants et numéros de série</translation>
+    </message>
+    <message>
+        <source>Files in the bundle</source>
+        <translation>Fichiers de l’archive</translation>
+    </message>
+    <message>
+        <source>Content of the selected file</source>
+        <translation>Contenu du fichier sélectionné</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>&amp;Enregistrer…</translation>
+    </message>
+    <message>
+        <source>Preparing the bundle…</source>
+        <translation>Préparation de l’archive…</translation>
+    </message>
+    <message>
+        <source>This binary file contains the outputs of the evidence folder, and the name, address and connection state of each machine.</source>
+        <translation>Ce fichier binaire contient les sorties du dossier evidence, ainsi que le nom, l’adresse et l’état de connexion de chaque machine.</translation>
+    </message>
+    <message>
+        <source>Save the diagnostic bundle</source>
+        <translation>Enregistrer l’archive de diagnostic</translation>
+    </message>
+    <message>
+        <source>ZIP archives (*.zip)</source>
+        <translation>Archives ZIP (*.zip)</translation>
+    </message>
+    <message>
+        <source>Saved in %1.</source>
+        <translation>Enregistré dans %1.</translation>
     </message>
 </context>
 </TS>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/recordplayer.h"
 
+#include "core/collect/acceptancesresult.h"
 #include "core/collect/poweranswer.h"
 #include "core/stack/stacks.h"
 
@@ -71,6 +72,10 @@ void RecordPlayer::addResult(const ProbeResult &result)
 {
     if (isPowerResult(result)) {
         addPower(result);
+        return;
+    }
+    if (const std::optional<Patch> accepted = acceptancesPatch(result)) {
+        m_patches << *accepted;
         return;
     }
     const KnownProbe known = m_known.value(result.probe);

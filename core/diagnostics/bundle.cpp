@@ -8,6 +8,7 @@
 #include "core/diagnostics/filenames.h"
 
 #include <QSet>
+#include <QThreadPool>
 
 namespace Core
 {
@@ -18,6 +19,7 @@ constexpr auto readme = R"(Diagnostic bundle of Binome.
 versions.txt     versions of the program and of this computer
 profile.json     connection settings of the cluster
 snapshot.binrec  the cluster state at that moment: binome --replay snapshot.binrec
+verdicts.txt     the verdicts and problem codes of the snapshot
 timeline.txt     recorded events
 journal.txt      audit log of the actions run from this computer
 program.log      program log
@@ -29,6 +31,23 @@ evidence/ as plain text.
 
 Passwords are replaced by ***. The bundle contains host names and addresses: review it before you
 share it.
+)";
+
+constexpr auto anonymizedReadme = R"(Anonymized diagnostic bundle of Binome.
+
+versions.txt     versions of the program and of this computer
+profile.json     the machines of the cluster, without paths and jump hosts
+snapshot.binrec  the cluster state at that moment: binome --replay snapshot.binrec
+verdicts.txt     the verdicts and problem codes of the original snapshot
+evidence/        the outputs in the snapshot as plain text, by machine
+
+Words that start with "zq" or "aq" replace names, logins and other words that are
+not known to belong to the cluster's tools. The same word always has the same
+replacement. IP addresses are renumbered, except for their last byte. MAC
+addresses, UUIDs, checksums and serial numbers are replaced.
+
+The events, the audit log and the program log are left out. Each comment is
+replaced by "omitted" and a number, and *** stands for a password.
 )";
 
 QByteArray timestampText(const QDateTime &at)
@@ -106,33 +125,67 @@ private:
     QSet<QString> m_names;
     QList<ArchiveFile> m_files;
 };
+
+void addSummaryFiles(Folder &folder, const Bundle &bundle, const QByteArray &readmeText)
+{
+    const QString text = QStringLiteral(".txt");
+    folder.add({}, QStringLiteral("README"), text, readmeText);
+    folder.add({}, QStringLiteral("versions"), text, bundle.versions);
+    folder.add({}, QStringLiteral("profile"), QStringLiteral(".json"), bundle.profile);
+    folder.add({}, QStringLiteral("verdicts"), text, bundle.verdicts);
+}
+
+QList<ArchiveFile> filesWithSnapshot(Folder folder, const Bundle &bundle)
+{
+    for (const BundledText &output : bundle.outputs)
+        folder.add(QStringLiteral("evidence/"), output.machine.text() + u'-' + output.name,
+                   QStringLiteral(".txt"), output.bytes);
+    const ArchiveFile snapshot{QStringLiteral("binome-bundle/snapshot.binrec"), bundle.snapshot};
+    return folder.files() + QList<ArchiveFile>{snapshot};
+}
 } // namespace
 
 QList<ArchiveFile> bundleFiles(const Bundle &bundle)
 {
     const QString text = QStringLiteral(".txt");
     Folder folder(bundle.secrets);
-    folder.add({}, QStringLiteral("README"), text, readme);
-    folder.add({}, QStringLiteral("versions"), text, bundle.versions);
-    folder.add({}, QStringLiteral("profile"), QStringLiteral(".json"), bundle.profile);
+    addSummaryFiles(folder, bundle, readme);
     folder.add({}, QStringLiteral("timeline"), text, timeline(bundle.events));
     folder.add({}, QStringLiteral("journal"), text, auditLogText(bundle.journal));
     folder.add({}, QStringLiteral("program"), QStringLiteral(".log"), bundle.programLog.join('\n'));
-    for (const BundledText &output : bundle.outputs)
-        folder.add(QStringLiteral("evidence/"), output.machine.text() + u'-' + output.name, text,
-                   output.bytes);
     for (const BundledText &conf : bundle.confs)
         folder.add(QStringLiteral("cluster.conf/"), conf.machine.text() + u'-' + conf.name,
                    QStringLiteral(".xml"), masked(QString::fromUtf8(conf.bytes)).toUtf8());
-    const ArchiveFile snapshot{QStringLiteral("binome-bundle/snapshot.binrec"), bundle.snapshot};
-    return folder.files() + QList<ArchiveFile>{snapshot};
+    return filesWithSnapshot(folder, bundle);
 }
 
-Expected<void> writeBundle(const Bundle &bundle, const QString &file)
+QList<ArchiveFile> anonymizedFiles(const Bundle &bundle)
 {
-    return buildZipArchive(bundleFiles(bundle), bundle.at)
-        .and_then([&file](const QByteArray &archive) {
-            return writeAtomically(file, archive, ownerOnly);
-        });
+    Folder folder{QByteArrayList()};
+    addSummaryFiles(folder, bundle, anonymizedReadme);
+    return filesWithSnapshot(folder, bundle);
+}
+
+BundleContent completeBundle(const Bundle &bundle)
+{
+    return {bundle.at,
+            bundleFiles(bundle),
+            {Message::tr("Passwords are removed. Names, addresses, logins, serial numbers and logs "
+                         "are included.")}};
+}
+
+Message bundleIsNotSentNote()
+{
+    return Message::tr("Binôme sends nothing. Review the files before you share them.");
+}
+
+QFuture<Expected<void>> saveBundle(const BundleContent &content, const QString &file)
+{
+    return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), [content, file] {
+        return buildZipArchive(content.files, content.at)
+            .and_then([&file](const QByteArray &archive) {
+                return writeAtomically(file, archive, ownerOnly);
+            });
+    });
 }
 } // namespace Core

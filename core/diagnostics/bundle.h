@@ -7,6 +7,8 @@
 #include "core/model/health/snapshotdiff.h"
 #include "core/store/journalentry.h"
 
+#include <QFuture>
+
 namespace Core
 {
 struct BundledText {
@@ -26,6 +28,7 @@ struct Bundle {
     QByteArray versions;
     QByteArray profile; // JSON; holds no secret
     QByteArray snapshot; // a recording of that moment; already redacted, so it is stored as is
+    QByteArray verdicts; // those of the snapshot; see verdictsText()
     // The last output of each probe, by probe name, with a line for its exit status if that was not
     // 0.
     QList<BundledText> outputs;
@@ -41,6 +44,20 @@ struct Bundle {
 // whatever the machine names are. Texts are in English, for support. Pure; any thread.
 QList<ArchiveFile> bundleFiles(const Bundle &bundle);
 
-// Writes these files atomically as one .zip. Errors: Storage, Refused. Any thread.
-Expected<void> writeBundle(const Bundle &bundle, const QString &file);
+// Like bundleFiles(), for parts that are already anonymized. Ignores the logs and `confs`.
+QList<ArchiveFile> anonymizedFiles(const Bundle &bundle);
+
+enum class BundleKind : quint8 { Complete, Anonymized };
+
+// A bundle as the user reviews it before it is saved.
+struct BundleContent {
+    QDateTime at; // UTC
+    QList<ArchiveFile> files;
+    MessageList notes; // what the files disclose; not part of the archive
+};
+BundleContent completeBundle(const Bundle &bundle);
+Message bundleIsNotSentNote();
+
+// Writes the files atomically as one .zip, on the thread pool. Errors: Storage, Refused.
+QFuture<Expected<void>> saveBundle(const BundleContent &content, const QString &file);
 } // namespace Core

@@ -5,6 +5,7 @@
 #include "core/access/guestconsole.h"
 #include "core/access/sshclient.h"
 #include "core/diagnostics/bmcreader.h"
+#include "core/diagnostics/bundle.h"
 #include "core/diagnostics/logfollower.h"
 #include "core/diagnostics/nodelog.h"
 #include "core/diagnostics/tasklog.h"
@@ -34,7 +35,7 @@ public:
     virtual std::unique_ptr<BmcReader> bmcReader(const NodeName &node) = 0;
     // The node's BMC in the profile, as ipmitool would address it. corosync.conf lists no BMCs.
     virtual std::optional<FenceDevice> profileBmc(const NodeName &node) const = 0;
-    // Saves a diagnostic bundle of the cluster; see bundle.h. Errors: Storage, Refused.
-    virtual QFuture<Expected<void>> saveBundle(const QString &file) = 0;
+    // Collects the files of a diagnostic bundle, without writing them.
+    virtual QFuture<BundleContent> gatherBundle(BundleKind kind) = 0;
 };
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/session/recordedmoment.h"
 
+#include "core/collect/acceptancesresult.h"
 #include "core/collect/probestream.h"
 #include "core/diagnostics/redactor.h"
 
@@ -45,6 +46,17 @@ void redactProbeResult(ProbeResult &answer, const Redactor &redactor, const QByt
     answer.errors = redactor(answer.errors);
     redactProbeResult(answer.error, redactor);
 }
+
+QByteArray probeResultText(const ProbeResult &result)
+{
+    QByteArray text = result.output;
+    if (result.exitCode != 0)
+        text += "\n-- exit status " + QByteArray::number(result.exitCode) + '\n';
+    text += result.errors;
+    if (result.error)
+        text += "\n-- " + logText(result.error->what).toUtf8() + '\n';
+    return text;
+}
 } // namespace
 
 RecordedMoment captureMoment(const SnapshotStore &store,
@@ -65,7 +77,25 @@ RecordedMoment captureMoment(const SnapshotStore &store,
             moment.records << Record{
                 {}, missingProbeResult(machine, probe, clock, probeTimeoutError(probe))};
     }
+    if (const std::optional<ProbeResult> accepted = acceptancesResult(*known, clock.now()))
+        moment.records << Record{{}, *accepted};
     return moment;
+}
+
+QList<BundledText> probeOutputsOf(const QList<Record> &records)
+{
+    QList<BundledText> outputs;
+    for (const Record &record : records) {
+        const auto *answer = std::get_if<ProbeResult>(&record.what);
+        if (!answer)
+            continue;
+        const QString name = answer->probe.text();
+        if (outputs.isEmpty() || outputs.last().machine != answer->machine
+            || outputs.last().name != name)
+            outputs << BundledText{answer->machine, name, {}};
+        outputs.last().bytes += probeResultText(*answer);
+    }
+    return outputs;
 }
 
 QByteArray recordingOf(RecordedMoment moment, const QByteArrayList &secrets,

@@ -4,6 +4,7 @@
 
 #include "core/collect/recording.h"
 #include "core/collect/snapshotstore.h"
+#include "core/diagnostics/bundle.h"
 
 namespace Core
 {
@@ -15,9 +16,13 @@ struct RecordedMoment {
 };
 
 using MachineProbe = std::pair<NodeName, Probe>;
-// The contacts and each probe's last output, followed by a timeout if it is overdue. Main thread.
+// The contacts, the acceptances, and each probe's last output, followed by a timeout if it is
+// overdue. Main thread.
 RecordedMoment captureMoment(const SnapshotStore &store,
                              const QList<MachineProbe> &machineProbeList, const Clock &clock);
+
+// The output of each probe as text. The timeout of an overdue probe follows its last output.
+QList<BundledText> probeOutputsOf(const QList<Record> &records);
 
 // The redacted recording file. `sums` are checksums that would help to guess the secrets. They are
 // replaced with placeholders, equal ones with the same placeholder. Any thread; slow.

@@ -10,8 +10,10 @@
 #include "core/diagnostics/programlog.h"
 #include "core/diagnostics/redfishreader.h"
 #include "core/model/facts/powerprobe.h"
+#include "core/session/anonymizedbundle.h"
 #include "core/session/bmcaddress.h"
 #include "core/session/endpoints.h"
+#include "core/session/replayedverdicts.h"
 #include "core/stack/stacks.h"
 #include "core/transport/sshsession.h"
 
@@ -41,34 +43,6 @@ QByteArrayList checksums(const QByteArrayList &texts)
     for (const QByteArray &text : texts)
         sums << QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex();
     return sums;
-}
-
-QByteArray probeResultText(const ProbeResult &result)
-{
-    QByteArray text = result.output;
-    if (result.exitCode != 0)
-        text += "\n-- exit status " + QByteArray::number(result.exitCode) + '\n';
-    text += result.errors;
-    if (result.error)
-        text += "\n-- " + logText(result.error->what).toUtf8() + '\n';
-    return text;
-}
-
-// The timeout of an overdue probe is appended to the file with its last output.
-QList<BundledText> outputsOf(const QList<Record> &records)
-{
-    QList<BundledText> outputs;
-    for (const Record &record : records) {
-        const auto *answer = std::get_if<ProbeResult>(&record.what);
-        if (!answer)
-            continue;
-        const QString name = answer->probe.text();
-        if (outputs.isEmpty() || outputs.last().machine != answer->machine
-            || outputs.last().name != name)
-            outputs << BundledText{answer->machine, name, {}};
-        outputs.last().bytes += probeResultText(*answer);
-    }
-    return outputs;
 }
 
 QList<BundledEvent> chronologicalEvents(const EventLog &log)
@@ -175,20 +149,23 @@ std::unique_ptr<BmcReader> SessionTools::bmcReader(const NodeName &node)
 }
 
 // Only gathers the data here, because searching it for secrets is slow.
-QFuture<Expected<void>> SessionTools::saveBundle(const QString &file)
+QFuture<BundleContent> SessionTools::gatherBundle(BundleKind kind)
 {
     return m_parts.journal.entries(maxBundledEntries)
         .then(QThreadPool::globalInstance(),
               [bundle = bundle(),
                moment = captureMoment(m_parts.store, probesOfAllMachines(), m_parts.clock),
                texts = m_parts.conf.texts(),
-               file](const Expected<QList<JournalEntry>> &journal) mutable {
+               kind](const Expected<QList<JournalEntry>> &journal) mutable {
                   const QByteArrayList sums = checksums(texts);
                   bundle.secrets = secretsIn(texts) + sums;
                   bundle.journal = journal;
-                  bundle.outputs = outputsOf(moment.records);
+                  bundle.outputs = probeOutputsOf(moment.records);
+                  bundle.verdicts
+                      = verdictsText(replayedView({moment.header, moment.records}).health);
                   bundle.snapshot = recordingOf(std::move(moment), bundle.secrets, sums);
-                  return writeBundle(bundle, file);
+                  return kind == BundleKind::Anonymized ? anonymizedBundle(bundle)
+                                                        : completeBundle(bundle);
               });
 }
 

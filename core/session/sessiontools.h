@@ -35,7 +35,7 @@ public:
     std::unique_ptr<GuestConsole> guestConsole(int guest, const NodeName &node) override;
     std::unique_ptr<BmcReader> bmcReader(const NodeName &node) override;
     std::optional<FenceDevice> profileBmc(const NodeName &node) const override;
-    QFuture<Expected<void>> saveBundle(const QString &file) override;
+    QFuture<BundleContent> gatherBundle(BundleKind kind) override;
 
 private:
     Bundle bundle() const; // only the parts that are quick to collect

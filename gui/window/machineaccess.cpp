@@ -5,8 +5,6 @@
 #include "core/access/containerconsole.h"
 #include "core/access/serialconsole.h"
 #include "core/access/webpages.h"
-#include "core/base/whendone.h"
-#include "core/diagnostics/filenames.h"
 #include "core/diagnostics/machinetools.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/stack/pve/clustertasks.h"
@@ -15,6 +13,7 @@
 #include "gui/actions/actiontext.h"
 #include "gui/base/openbox.h"
 #include "gui/machines/bmcview.h"
+#include "gui/machines/bundledialog.h"
 #include "gui/machines/consoleview.h"
 #include "gui/machines/logview.h"
 #include "gui/machines/terminal.h"
@@ -367,27 +366,12 @@ void MachineAccess::copySshCommand(const Core::NodeName &machine)
         showToolError(tr("Terminal"), arguments.error());
 }
 
-void MachineAccess::saveBundle()
+void MachineAccess::showBundle()
 {
-    const QString name = Core::safeFileName(m_clusters.currentName());
-    connect(openSaveFileDialog(tr("Save the diagnostic bundle"),
-                               name + QStringLiteral("-bundle.zip"), {tr("ZIP archives (*.zip)")},
-                               &m_window),
-            &QFileDialog::fileSelected, this, &MachineAccess::saveBundleTo);
-}
-
-void MachineAccess::saveBundleTo(const QString &file)
-{
-    if (!tools())
+    if (!tools() || raiseOpenView<BundleDialog>([](const BundleDialog &) { return true; }))
         return;
-    Core::whenDone(tools()->saveBundle(file), this, [this, file](const Core::Expected<void> &done) {
-        if (!done)
-            return showToolError(tr("Diagnostic bundle"), done.error());
-        openMessageBox(
-            QMessageBox::Information, tr("Diagnostic bundle"), tr("Saved in %1.").arg(file),
-            tr("Passwords were removed. The bundle contains host names and addresses: review "
-               "it before you share it."),
-            &m_window);
-    });
+    auto *dialog = new BundleDialog(m_theme, *tools(), m_clusters.currentName(), &m_window);
+    registerView(dialog);
+    dialog->show();
 }
 } // namespace Gui

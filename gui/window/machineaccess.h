@@ -29,7 +29,7 @@ public:
     QList<ToolOffer> offersFor(const Subject &subject); // for a guest, includes its node's tools
     QList<ToolOffer> allOffers();
     void fillWithLogs(QMenu &menu); // adds the logs of every machine
-    void saveBundle(); // asks for a file name and saves the support bundle
+    void showBundle(); // shows the diagnostic bundle and offers to save it
     // Closes the cluster's views immediately, before its connections are closed.
     void close(const QString &cluster);
 
@@ -56,7 +56,6 @@ private:
     void showSerialConsole(const Core::NodeName &asker, const Core::FenceDevice &bmc);
     void showTerminal(const Core::NodeName &machine);
     void copySshCommand(const Core::NodeName &machine);
-    void saveBundleTo(const QString &file);
     void showToolError(const QString &title, const Core::Error &error);
 
     const Theme &m_theme;

@@ -85,7 +85,7 @@ void WindowCommands::connectClusters()
         m_window.showPanel(QStringLiteral("incidents"));
         m_window.page().incidents().exportReport();
     });
-    m_actions.on(ActionId::SaveBundle, m_machines, &MachineAccess::saveBundle);
+    m_actions.on(ActionId::SaveBundle, m_machines, &MachineAccess::showBundle);
     m_actions.on(ActionId::Quit, m_window, &QWidget::close);
 }
 

@@ -97,9 +97,9 @@ void TstLabTools::theBundleContainsNoPassword()
     const QByteArrayList secrets = secretsIn(m_lab->session().conf().texts());
     QVERIFY(!secrets.isEmpty());
     const QString path = m_lab->folder() + u"/bundle.zip"_s;
-    auto saved = m_lab->session().machineTools().saveBundle(path);
-    QVERIFY(OpenLab::within([&] { return saved.isFinished(); }));
-    QVERIFY(saved.result());
+    auto content = m_lab->session().machineTools().gatherBundle(BundleKind::Complete);
+    QVERIFY(OpenLab::within([&] { return content.isFinished(); }));
+    QVERIFY(saveBundle(content.result(), path).result());
     QProcess unpacked;
     unpacked.start(u"python3"_s,
                    {u"-c"_s,

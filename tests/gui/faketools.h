@@ -57,10 +57,17 @@ public:
         return std::make_unique<IpmiReader>(bmc);
     }
     std::optional<FenceDevice> profileBmc(const NodeName &) const override { return enteredBmc; }
-    QFuture<Expected<void>> saveBundle(const QString &file) override
+    QFuture<BundleContent> gatherBundle(BundleKind kind) override
     {
-        bundles << file;
-        return QtFuture::makeReadyFuture(bundleAnswer);
+        const auto promise = std::make_shared<QPromise<BundleContent>>();
+        promise->start();
+        bundles.emplace_back(kind, promise);
+        return promise->future();
+    }
+    void finishBundle(qsizetype request, const ArchiveFile &file)
+    {
+        bundles[request].second->addResult(BundleContent{.files = {file}});
+        bundles[request].second->finish();
     }
     int open() const
     {
@@ -74,7 +81,7 @@ public:
     QList<std::pair<NodeName, QString>> taskLogs;
     Expected<TaskLog> taskLogAnswer;
     std::optional<FenceDevice> enteredBmc;
-    QStringList bundles;
+    QList<std::pair<BundleKind, std::shared_ptr<QPromise<BundleContent>>>> bundles;
     QList<std::pair<int, NodeName>> consoles;
     std::chrono::milliseconds consolePatience = std::chrono::seconds(60);
     mutable QStringList commands; // the commands requested for a terminal
@@ -83,7 +90,6 @@ public:
         return QtFuture::makeReadyFuture(Expected<QByteArray>(
             failure(ErrorKind::Unreachable, message("%1", {QStringLiteral("no BMC here")}))));
     };
-    Expected<void> bundleAnswer;
 };
 
 // The healthy sample cluster, with fake machine tools.

@@ -10,6 +10,7 @@
 #include "core/diagnostics/programlog.h"
 
 #include <QCoreApplication>
+#include <QMap>
 
 namespace Ctl
 {
@@ -17,14 +18,43 @@ using namespace Core;
 
 namespace
 {
-int reportBundleResult(const Expected<void> &result, const QString &file)
+constexpr Option anonymizeOption{
+    "--anonymize", "",
+    QT_TRANSLATE_NOOP("Core", "Replace names and addresses, and leave out the logs.")};
+
+// One line for each file, except that a folder has one line for all its files.
+void printBundleFiles(const QList<ArchiveFile> &files)
 {
-    if (result) {
-        printMessage(Message::tr("Saved to %1. Passwords were removed.", {file}));
-        return Done;
+    QMap<QString, QList<ArchiveFile>> entries;
+    for (const ArchiveFile &file : files)
+        entries[file.name.section(u'/', 1, 1, QString::SectionIncludeTrailingSep)] << file;
+    for (const auto &[name, members] : entries.asKeyValueRange()) {
+        Bytes size{0};
+        for (const ArchiveFile &file : std::as_const(members))
+            size.value += file.bytes.size();
+        QString line = QStringLiteral("  %1 %2").arg(name, -16).arg(sizeText(size), 10);
+        if (name.endsWith(u'/'))
+            line += QStringLiteral("  ")
+                + rendered(message(QT_TRANSLATE_N_NOOP("Core", "%n file(s)"), {},
+                                   int(members.size())));
+        printMessage(message("%1", {line}));
     }
-    printErrorLine(rendered(result.error().what) + QStringLiteral(": ") + result.error().detail);
-    return NotWell;
+}
+
+int reportBundleResult(const Expected<void> &result, const BundleContent &content,
+                       const QString &file)
+{
+    if (!result) {
+        printErrorLine(rendered(result.error().what) + QStringLiteral(": ")
+                       + result.error().detail);
+        return NotWell;
+    }
+    printMessage(Message::tr("Saved to %1. Passwords were removed.", {file}));
+    printBundleFiles(content.files);
+    for (const Message &note : content.notes)
+        printMessage(note);
+    printMessage(bundleIsNotSentNote());
+    return Done;
 }
 
 // An unreachable machine is recorded in the bundle, and does not make the command fail.
@@ -38,15 +68,21 @@ int runBundle(const CommandLine &line)
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
     keepProgramLog();
-    OneCluster cluster(std::get<ClusterProfile>(profile));
-    const auto save = [&cluster, file = arguments.at(1)] {
-        whenDone(cluster.session().machineTools().saveBundle(file), &cluster,
-                 [file](const Expected<void> &result) {
-                     QCoreApplication::exit(reportBundleResult(result, file));
+    // As for `status`, because the Failover verdict depends on the fence paths.
+    OneCluster cluster(std::get<ClusterProfile>(profile), readOnlyWaitLimit, /*fencePaths=*/true);
+    const auto save = [&cluster, file = arguments.at(1)](const BundleContent &content) {
+        whenDone(saveBundle(content, file), &cluster,
+                 [content, file](const Expected<void> &result) {
+                     QCoreApplication::exit(reportBundleResult(result, content, file));
                  });
     };
+    const BundleKind kind
+        = line.has(anonymizeOption) ? BundleKind::Anonymized : BundleKind::Complete;
+    const auto gather = [&cluster, kind, save] {
+        whenDone(cluster.session().machineTools().gatherBundle(kind), &cluster, save);
+    };
     QObject::connect(&cluster, &OneCluster::ready, &cluster,
-                     [&cluster, save] { cluster.session().readHistory(save); });
+                     [&cluster, gather] { cluster.session().readHistory(gather); });
     return QCoreApplication::exec();
 }
 } // namespace
@@ -64,8 +100,9 @@ Subcommand bundleSubcommand()
                 "Core",
                 "Poll the cluster once and write a ZIP archive with the snapshot, the output of "
                 "every probe, the configuration, the timeline, the audit log and the versions.")}},
-        .notes
-        = QT_TRANSLATE_NOOP("Core", "Passwords are removed. Names and addresses are included."),
+        .options = {anonymizeOption},
+        .notes = QT_TRANSLATE_NOOP(
+            "Core", "Passwords are always removed. Binôme does not send the archive anywhere."),
         .example = "bundle production support.zip"};
 }
 } // namespace Ctl

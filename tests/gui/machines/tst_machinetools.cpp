@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/machines/bmcview.h"
+#include "gui/machines/bundledialog.h"
 #include "gui/machines/logview.h"
 #include "gui/machines/terminal.h"
 #include "gui/window/mainwindow.h"
@@ -9,6 +10,7 @@
 #include "tests/testmain.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QDesktopServices>
 #include <QFile>
@@ -17,6 +19,8 @@
 #include <QLabel>
 #include <QMenu>
 #include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -108,7 +112,8 @@ private slots:
     void closingAClusterClosesItsViews();
     void aBmcShowsItsSensorsTheWorstFirst();
     void anUnreachableBmcIsReported();
-    void theBundleIsSavedOrTheErrorIsShown();
+    void theBundleIsShownBeforeItIsSaved();
+    void aBundleThatCannotBeSavedIsReported();
     void pagesOpenInTheBrowser();
     void theSshCommandLineIsCopied();
     void theSerialConsoleIsReachedFromTheOtherNode();
@@ -239,19 +244,53 @@ void TstMachineTools::anUnreachableBmcIsReported()
     QVERIFY(QTest::qWaitFor([&] { return hasVisibleText(u"no BMC here"_s); }));
 }
 
-void TstMachineTools::theBundleIsSavedOrTheErrorIsShown()
+void TstMachineTools::theBundleIsShownBeforeItIsSaved()
+{
+    FakeTools::FakeMachineTools hand;
+    Desk desk(&hand);
+    desk.window.actions().action(ActionId::SaveBundle)->trigger();
+    auto *dialog = desk.window.findChild<BundleDialog *>();
+    QVERIFY(dialog && dialog->isVisible());
+    QPushButton *save = dialog->findChildren<QPushButton *>().last();
+    QVERIFY(!save->isEnabled());
+    dialog->findChild<QCheckBox *>()->click();
+    dialog->findChild<QCheckBox *>()->click();
+    QCOMPARE(hand.bundles.size(), 3);
+    QCOMPARE(hand.bundles[1].first, BundleKind::Complete);
+    QCOMPARE(hand.bundles[2].first, BundleKind::Anonymized);
+
+    // The complete bundle arrives last, and must not replace the anonymized one.
+    const auto *preview = dialog->findChild<QPlainTextEdit *>();
+    hand.finishBundle(2, {u"b/shared.txt"_s, "zqab1"});
+    QTRY_COMPARE(preview->toPlainText(), u"zqab1"_s);
+    hand.finishBundle(1, {u"b/private.txt"_s, "node1"});
+    QCoreApplication::processEvents();
+    QCOMPARE(preview->toPlainText(), u"zqab1"_s);
+
+    const QTemporaryDir folder;
+    QFile archive(folder.filePath(u"b.zip"_s));
+    save->click();
+    emit dialog->findChild<QFileDialog *>()->fileSelected(archive.fileName());
+    QTRY_VERIFY(archive.exists());
+    QVERIFY(archive.open(QIODevice::ReadOnly));
+    QVERIFY(archive.readAll().contains("b/shared.txt"));
+}
+
+void TstMachineTools::aBundleThatCannotBeSavedIsReported()
 {
     FakeTools::FakeMachineTools hand;
     Desk desk(&hand);
     QAction *save = desk.window.actions().action(ActionId::SaveBundle);
-    QVERIFY(save->isEnabled());
     save->trigger();
-    auto *dialog = desk.window.findChild<QFileDialog *>();
-    QVERIFY(dialog);
-    emit dialog->fileSelected(u"/x/b.zip"_s);
-    QCOMPARE(hand.bundles, QStringList{u"/x/b.zip"_s});
-    QVERIFY(QTest::qWaitFor([&] { return desk.window.findChild<QMessageBox *>(); }));
-    QVERIFY(desk.window.findChild<QMessageBox *>()->text().contains(u"/x/b.zip"_s));
+    hand.finishBundle(0, {u"b/shared.txt"_s, "zqab1"});
+    auto *dialog = desk.window.findChild<BundleDialog *>();
+    QPushButton *button = dialog->findChildren<QPushButton *>().last();
+    QTRY_VERIFY(button->isEnabled());
+    button->click();
+    const QTemporaryDir folder;
+    emit dialog->findChild<QFileDialog *>()->fileSelected(folder.filePath(u"missing/b.zip"_s));
+    QTRY_VERIFY(dialog->findChild<QMessageBox *>());
+    QVERIFY(dialog->findChild<QMessageBox *>()->text().contains(u"b.zip"_s));
     Desk recording(nullptr);
     save = recording.window.actions().action(ActionId::SaveBundle);
     QVERIFY(!save->isEnabled());

@@ -204,11 +204,12 @@ void TstBundle::checksumsMatchTheStandard()
 void TstBundle::theBundleIsWrittenAtomically()
 {
     const QTemporaryDir folder;
-    QVERIFY(writeBundle(makeSampleBundle(), folder.filePath(u"b.zip"_s)));
+    QVERIFY(saveBundle(completeBundle(makeSampleBundle()), folder.filePath(u"b.zip"_s)).result());
     QFile file(folder.filePath(u"b.zip"_s));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(file.readAll().startsWith("PK\x03\x04"));
-    const auto nowhere = writeBundle(makeSampleBundle(), folder.filePath(u"no/b.zip"_s));
+    const auto nowhere
+        = saveBundle(completeBundle(makeSampleBundle()), folder.filePath(u"no/b.zip"_s)).result();
     QVERIFY(!nowhere);
     QCOMPARE(nowhere.error().kind, ErrorKind::Storage);
 }
