@@ -40,8 +40,10 @@ template <typename Number> void put(QByteArray &to, Number value)
 // data, a checksum of four.
 QByteArray deflated(const QByteArray &bytes)
 {
+    if (bytes.isEmpty()) // qCompress gives no stream at all, which unzip rejects
+        return QByteArrayLiteral("\x03\x00");
     const QByteArray zlib = qCompress(bytes);
-    return zlib.size() > 10 ? zlib.sliced(6, zlib.size() - 10) : QByteArray();
+    return zlib.sliced(6, zlib.size() - 10);
 }
 
 quint16 dosTime(const QTime &time)

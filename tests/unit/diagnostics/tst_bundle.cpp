@@ -182,6 +182,7 @@ void TstBundle::theArchiveRoundTrips()
         QCOMPARE(archive->mid(entry, 4), QByteArray("PK\x01\x02"));
         QCOMPARE(get32(*archive, entry + 16), crc32(file.bytes));
         const quint32 packed = get32(*archive, entry + 20);
+        QVERIFY(packed >= 2); // the shortest deflate stream
         QCOMPARE(qsizetype(get32(*archive, entry + 24)), file.bytes.size());
         const quint16 nameSize = get16(*archive, entry + 28);
         QCOMPARE(archive->mid(entry + 46, nameSize), file.name.toUtf8());
