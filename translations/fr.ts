@@ -24244,6 +24244,34 @@
         <source>Warning: the anonymized snapshot gives other verdicts or problems than the original. Mention this when you send it.</source>
         <translation>Attention&#xa0;: l’instantané anonymisé ne donne pas les mêmes verdicts ou problèmes que l’original. Signalez-le lors de l’envoi.</translation>
     </message>
+    <message>
+        <source>if the tie breaker node fails, the other loses quorum: add a quorum server</source>
+        <translation>si le nœud prioritaire tombe en panne, l’autre perd le quorum&#xa0;: ajoutez un serveur de quorum</translation>
+    </message>
+    <message>
+        <source>if one node fails, the other loses quorum, and takes over only if no-quorum-policy is “ignore”: set two_node, or add a quorum server</source>
+        <translation>si un nœud tombe en panne, l’autre perd le quorum et ne prend le relais que si no-quorum-policy vaut «&#xa0;ignore&#xa0;»&#xa0;: activez two_node ou ajoutez un serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 keeps quorum as the tie breaker</source>
+        <translation>%1 garde le quorum en tant que nœud prioritaire</translation>
+    </message>
+    <message>
+        <source>HA&apos;s load balancer decides where these guests end up, and may move them more often than predicted: %1</source>
+        <translation>L’équilibrage de charge de la HA décide du nœud final de ces VM, et peut les déplacer plus souvent que prévu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Pacemaker may start it on %1 only at its next recheck (cluster-recheck-interval)</source>
+        <translation>Pacemaker risque de ne la démarrer sur %1 qu’à son prochain contrôle périodique (cluster-recheck-interval)</translation>
+    </message>
+    <message>
+        <source>HA&apos;s load balancer may then move these guests to either node: %1</source>
+        <translation>L’équilibrage de charge de la HA pourra ensuite placer ces VM sur l’un ou l’autre nœud&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>These guests will move to %1: %2. Afterwards, HA&apos;s rules and load balancer decide which ones return</source>
+        <translation>Ces VM seront déplacées vers %1&#xa0;: %2. Les règles et l’équilibrage de charge de la HA décideront ensuite de celles qui reviennent</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -41,7 +41,7 @@ std::optional<PveHaRule> haRuleOf(const PveSection &section, const QList<PveSect
             = section.value("affinity") == u"negative" ? PveRuleKind::Apart : PveRuleKind::Together;
     else if (section.type != u"node-affinity" && !rule.isGroup)
         return std::nullopt;
-    if (section.isTrue("disable"))
+    if (section.values.contains(QStringLiteral("disable"))) // even “disable 0”
         return std::nullopt;
     rule.avoidsNodes = section.type == u"node-affinity" && section.value("affinity") == u"negative";
     rule.strict = section.isTrue(rule.isGroup ? "restricted" : "strict");

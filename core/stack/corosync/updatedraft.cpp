@@ -25,12 +25,28 @@ bool isFullUpdate(const UpdateDraft &draft)
         && draft.turns.first().from == UpdatePhase::Upgrading;
 }
 
+void warnOfLoadBalancer(UpdateDraft &draft)
+{
+    const QList<GuestView> guests = draft.stack->balancedGuests(draft.snapshot);
+    if (guests.isEmpty())
+        return;
+    warn(draft.plan, "update.rebalanced",
+         Message::tr("HA's load balancer decides where these guests end up, and may move them more "
+                     "often than predicted: %1",
+                     {namesOf(guests)}));
+    for (const GuestView &guest : guests) {
+        if (draft.plan.changes.guests.contains(guest.id))
+            draft.plan.changes.guests[guest.id].to = {};
+    }
+}
+
 ActionPlan withUpdateSteps(UpdateDraft draft)
 {
     ActionPlan &plan = draft.plan;
     if (plan.blocked())
         return plan;
     predictUpdateOutage(plan, *draft.stack, draft.record, draft.turns, draft.snapshot);
+    warnOfLoadBalancer(draft);
     for (const UpdateTurn &turn : std::as_const(draft.turns)) {
         const bool reboots = turn.from == UpdatePhase::Upgrading
             && (turn.survey.needsReboot() || installsKernel(turn.survey));

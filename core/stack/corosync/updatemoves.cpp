@@ -271,7 +271,8 @@ Expected<void> moveGuestsBack(Shell &shell, const UpdateStack &stack, const Upda
 {
     SnapshotPtr now = shell.freshSnapshot();
     for (auto guest = record.guests.cbegin(); guest != record.guests.cend(); ++guest) {
-        if (guest->home != record.node)
+        const QList<GuestView> balanced = stack.balancedGuests(*now);
+        if (guest->home != record.node || firstWith(balanced, &GuestView::id, guest.key()))
             continue;
         const std::optional<GuestView> view = guestWithId(guest.key(), *now);
         if (!view || view->hosts.isEmpty() || view->hosts.contains(record.node))

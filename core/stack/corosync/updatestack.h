@@ -37,5 +37,8 @@ struct UpdateStack {
     // node.
     bool (*runsBackup)(const NodeName &node, const ClusterSnapshot &snapshot)
         = [](const NodeName &, const ClusterSnapshot &) { return false; };
+    // The guests that the HA manager moves according to the load. The update does not place them.
+    QList<GuestView> (*balancedGuests)(const ClusterSnapshot &snapshot)
+        = [](const ClusterSnapshot &) { return QList<GuestView>(); };
 };
 } // namespace Core

@@ -138,7 +138,8 @@ void addUpgradeSteps(std::vector<Step> &steps, const UpdateStack &stack, const U
         }));
 }
 
-void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const UpdateRecord &record)
+void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const UpdateRecord &record,
+                    const ClusterSnapshot &snapshot)
 {
     const NodeName node = record.node;
     steps.push_back(updateStep(
@@ -151,7 +152,10 @@ void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const Up
                        u"binomectl status"_s, {}),
         withStateInErrors(stack,
                           [&stack](Shell &shell) { return awaitRedundancy(shell, stack); })));
-    if (!firstWith(record.guests, &UpdatedGuest::home, node))
+    QMap<int, UpdatedGuest> placed = record.guests;
+    for (const GuestView &guest : stack.balancedGuests(snapshot))
+        placed.remove(guest.id);
+    if (!firstWith(placed, &UpdatedGuest::home, node))
         return;
     StepInfo moving = updateStepInfo(Message::tr("Move the guests of %1 back", {node.text()}),
                                      stack.moveGuest.arg(node.text()), node);
@@ -215,7 +219,7 @@ void addUpdateSteps(ActionPlan &plan, const UpdateStack &stack, const UpdateReco
         plan.job.effects << effectsOfUpdateTurn(progress, firstStep, int(steps.size()));
         progress.phase = UpdatePhase::Returning;
         progress.isUntouched = false;
-        addReturnSteps(steps, stack, progress);
+        addReturnSteps(steps, stack, progress, snapshot);
     }
     steps.push_back(removeUpdateRecordStep(nodesOf(snapshot)));
     const Verb resume{.kind = VerbKind::UpdateNodes, .node = record.first};

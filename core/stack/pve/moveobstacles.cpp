@@ -362,7 +362,7 @@ Message permanentMoveObstacleOf(const GuestView &guest, const NodeName &target,
 {
     const PveHaStatus *status = guest.service ? currentHaStatus(snapshot) : nullptr;
     if (const PveHaRule *rule
-        = status ? findBanningRule(guest.service->name, target, *status) : nullptr)
+        = status ? findRuleAgainstEvacuation(guest.service->name, target, *status) : nullptr)
         return Message::tr("a rule bans it from %1: %2", {target.text(), rule->name});
     ActionPlan trial;
     const MoveMode mode = guest.isContainer ? MoveMode::Restart : MoveMode::Live;

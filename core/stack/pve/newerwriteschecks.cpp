@@ -30,7 +30,8 @@ Message automaticMoveWarning(const FailedOverGuest &writes, const NodeName &node
         return Message::tr("HA will migrate %1 back to %2 (%3), which erases the newer writes even "
                            "while its job is paused. To keep them, use Pause replication first",
                            {writes.guestName, node.text(), rule->name});
-    if (!status->balancesLoad || findBanningRule(service->name, node, *status))
+    if (!mayBeRebalanced(service->name, *status)
+        || findRuleAgainstEvacuation(service->name, node, *status))
         return {};
     return Message::tr(
         "HA's load balancer may migrate %1 to %2, which erases the newer writes even "

@@ -8,6 +8,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/stack/corosync/faileddrain.h"
 #include "core/stack/pve/guestlocks.h"
+#include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/hawatch.h"
 #include "core/stack/pve/pveplan.h"
@@ -86,6 +87,19 @@ Expected<void> restartGuestsOn(Shell &shell, const NodeName &node, const QList<i
     return result.and_then([&] { return awaitWithin(shell, 1min, noGuestDownCondition(guests)); });
 }
 
+QList<GuestView> rebalancedGuestsOf(const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = currentHaStatus(snapshot);
+    if (!status || !status->balancesLoad)
+        return {};
+    QList<GuestView> guests = guestsOf(snapshot);
+    guests.removeIf([status](const GuestView &guest) {
+        return !guest.service || guest.hosts.isEmpty()
+            || !mayBeRebalanced(guest.service->name, *status);
+    });
+    return guests;
+}
+
 Step withLockedGuestReturn(Step step, const NodeName &node, const QList<int> &guests)
 {
     const auto migrated = std::make_shared<bool>(false);
@@ -106,8 +120,11 @@ Step withLockedGuestReturn(Step step, const NodeName &node, const QList<int> &gu
         if (!*migrated)
             return verify(shell);
         Condition areBack = managerSettledCondition(guests);
-        for (const int guest : guests)
-            areBack = both(areBack, guestRunsOnCondition(guest, {node}));
+        const QList<GuestView> balanced = rebalancedGuestsOf(*shell.freshSnapshot());
+        for (const int guest : guests) {
+            if (!firstWith(balanced, &GuestView::id, guest))
+                areBack = both(areBack, guestRunsOnCondition(guest, {node}));
+        }
         return awaitWithin(shell, 1min, areBack);
     };
     return step;

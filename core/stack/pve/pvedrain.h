@@ -14,4 +14,7 @@ Expected<void> undoPveMaintenance(Shell &shell, const NodeName &node, const QLis
 // The manager tries only once to move a guest back after a maintenance. If a guest was locked, this
 // step migrates the guests that did not return.
 Step withLockedGuestReturn(Step step, const NodeName &node, const QList<int> &guests);
+
+// The running guests that HA's load balancer may move while both nodes are in service.
+QList<GuestView> rebalancedGuestsOf(const ClusterSnapshot &snapshot);
 } // namespace Core

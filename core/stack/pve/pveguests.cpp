@@ -92,6 +92,10 @@ void checkRules(ManagedDraft &draft, const NodeName &target)
         return draft.block("service.rule",
                            Message::tr("a rule bans it from %1: %2", {target.text(), ban->name}),
                            "rule 19");
+    if (mayBeRebalanced(draft.sid(), draft.status()) && draft.state() == ServiceState::Started)
+        note(draft.plan, "service.balanced",
+             Message::tr("HA's load balancer may then move these guests to either node: %1",
+                         {draft.name()}));
     const PveHaRule *rule = findFailbackRule(draft.sid(), draft.node(), target, draft.status());
     const bool failsBack = rule && draft.state() != ServiceState::Disabled;
     if (!failsBack || isInHaMaintenance(draft.node(), draft.snapshot))

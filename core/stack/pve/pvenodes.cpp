@@ -39,7 +39,8 @@ struct LeavingNode {
             const bool isStarted
                 = service.node == node && service.state == PveServiceState::Started;
             if (isStarted || service.target == node)
-                (findBanningRule(service.name, peer, status) ? pinned : movable) << service.name;
+                (findRuleAgainstEvacuation(service.name, peer, status) ? pinned : movable)
+                    << service.name;
         }
     }
     QString namesOf(const QList<ServiceName> &services) const
@@ -57,6 +58,43 @@ struct LeavingNode {
 };
 
 // ---- maintenance
+
+bool returnsAfterDrain(const ServiceName &name, const LeavingNode &leaving)
+{
+    PveHaStatus drained = leaving.status;
+    for (PveHaService &service : drained.services) {
+        if (!leaving.movable.contains(service.name))
+            continue;
+        service = {.name = service.name,
+                   .state = PveServiceState::Started,
+                   .node = leaving.peer,
+                   .home = leaving.node};
+    }
+    const PveHaService *moved = firstWith(drained.services, &PveHaService::name, name);
+    return moved && returnsAfterMaintenance(*moved, leaving.node, drained)
+        && !mayBeRebalanced(name, drained);
+}
+
+Message drainMovesText(const LeavingNode &leaving)
+{
+    const QList<Argument> args{leaving.peer.text(), leaving.namesOf(leaving.movable)};
+    const auto returns
+        = [&leaving](const ServiceName &name) { return returnsAfterDrain(name, leaving); };
+    if (std::ranges::all_of(leaving.movable, returns))
+        return Message::tr(
+            "These guests will move to %1 and return to their original node afterwards: %2", args);
+    return Message::tr("These guests will move to %1: %2. Afterwards, HA's rules and load balancer "
+                       "decide which ones return",
+                       args);
+}
+
+void noteRebalancing(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    if (const QList<GuestView> guests = rebalancedGuestsOf(snapshot); !guests.isEmpty())
+        note(plan, "node.balanced",
+             Message::tr("HA's load balancer may then move these guests to either node: %1",
+                         {namesOf(guests)}));
+}
 
 HaGoal maintenanceGoal(const NodeName &node, bool enabled)
 {
@@ -105,20 +143,43 @@ HaGoal planMaintenanceEntry(const LeavingNode &leaving)
     checkNode(plan, leaving.peer, leaving.snapshot);
     if (leaving.movable.isEmpty())
         return goal;
-    note(
-        plan, "node.moves",
-        Message::tr("These guests will move to %1 and return to their original node afterwards: %2",
-                    {peer, leaving.namesOf(leaving.movable)}));
+    note(plan, "node.moves", drainMovesText(leaving));
     checkHaTarget(plan, leaving.peer, leaving.snapshot);
     goal.services = planHaMoves(plan, leaving.movable, leaving.peer, leaving.snapshot);
     goal.workers << leaving.peer;
     return goal;
 }
 
+// The balancer may move a guest away again before it has been seen on the node. The manager forgets
+// a guest's original node when it starts the return, so that shows that the return took place.
+void leavePlacementToBalancer(HaGoal &goal, const NodeName &node, const PveHaStatus &status)
+{
+    QList<ServiceName> balanced;
+    for (HaServiceGoal &service : goal.services) {
+        if (!mayBeRebalanced(service.service, status))
+            continue;
+        balanced << service.service;
+        service.node = {};
+    }
+    const auto haveReturned = [balanced, node](const ClusterSnapshot &now) -> Expected<void> {
+        const PveHaStatus *current = currentHaStatus(now);
+        for (const PveHaService &service : current ? current->services : QList<PveHaService>()) {
+            if (balanced.contains(service.name) && service.home == node
+                && returnsAfterMaintenance(service, node, *current))
+                return conditionNotMetError(
+                    Message::tr("%1 is in state “%2” on %3",
+                                {service.name.text(), word(service.state), service.node.text()}));
+        }
+        return {};
+    };
+    goal.cluster = both(goal.cluster, haveReturned);
+}
+
 HaGoal planMaintenanceExit(const LeavingNode &returningNode)
 {
     HaGoal goal = maintenanceGoal(returningNode.node, false);
     checkLrm(returningNode.plan, returningNode.node, returningNode.snapshot);
+    noteRebalancing(returningNode.plan, returningNode.snapshot);
     const QList<ServiceName> returning
         = servicesReturningTo(returningNode.node, returningNode.status);
     if (returning.isEmpty())
@@ -130,6 +191,7 @@ HaGoal planMaintenanceExit(const LeavingNode &returningNode)
     goal.services
         = planHaMoves(returningNode.plan, returning, returningNode.node, returningNode.snapshot);
     goal.workers << returningNode.peer;
+    leavePlacementToBalancer(goal, returningNode.node, returningNode.status);
     return goal;
 }
 
@@ -210,11 +272,7 @@ void planMigrateBeforeShutdown(const LeavingNode &leaving)
     if (leaving.movable.isEmpty())
         return;
     checkHaTarget(leaving.plan, leaving.peer, leaving.snapshot);
-    warn(
-        leaving.plan, "services.move",
-        Message::tr("These guests will move to %1 and return to their original node afterwards: %2",
-                    {leaving.peer.text(), leaving.namesOf(leaving.movable)}),
-        "rule 11");
+    warn(leaving.plan, "services.move", drainMovesText(leaving), "rule 11");
     planHaMoves(leaving.plan, leaving.movable, leaving.peer, leaving.snapshot);
 }
 
@@ -232,16 +290,9 @@ HaGoal goalAfterReboot(const LeavingNode &leaving, PveShutdownPolicy policy)
 {
     HaGoal goal{.workers = {leaving.node}, .reactionTimeout = daemonStartTimeout};
     for (const ServiceName &name : leaving.movable + leaving.pinned) {
-        const PveHaService moved{.name = name,
-                                 .state = PveServiceState::Started,
-                                 .node = leaving.peer,
-                                 .target = {},
-                                 .home = leaving.node,
-                                 .failedNodes = {},
-                                 .moveId = {}};
-        const bool endsOnThisNode = policy == PveShutdownPolicy::Freeze
-            || (policy == PveShutdownPolicy::Migrate
-                && returnsAfterMaintenance(moved, leaving.node, leaving.status));
+        const bool endsOnThisNode
+            = (policy == PveShutdownPolicy::Freeze && !mayBeRebalanced(name, leaving.status))
+            || (policy == PveShutdownPolicy::Migrate && returnsAfterDrain(name, leaving));
         goal.services << HaServiceGoal{.service = name,
                                        .node = endsOnThisNode ? leaving.node : NodeName()};
     }

@@ -353,7 +353,7 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
         return result(
             Fate::Unknown,
             QT_TRANSLATE_NOOP("Core", "no strict HA rule keeps it off the quorum server"));
-    if (const PveHaRule *rule = findBanningRule(guest.service->name, to, *status))
+    if (const PveHaRule *rule = findRuleAgainstEvacuation(guest.service->name, to, *status))
         return result(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),
                       {to.text(), rule->name});
     return effectOnSurvivorGuest(guest, to, snapshot).value_or(result(Fate::Restarts, ""));

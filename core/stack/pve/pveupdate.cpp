@@ -76,7 +76,8 @@ ActionPlan planPveUpdate(const Verb &verb, const ClusterSnapshot &snapshot)
         .leaveMaintenance = u"ha-manager crm-command node-maintenance disable %1"_s,
         .moveGuest = u"qm|pct migrate VMID %1"_s,
         .immovableGuests = immovablePveGuests,
-        .runsBackup = isBackupRunningOn};
+        .runsBackup = isBackupRunningOn,
+        .balancedGuests = rebalancedGuestsOf};
     if (verb.kind == VerbKind::RestartDaemons)
         return planCorosyncRestart(stack, verb, snapshot);
     return planUpdateVerb(stack, verb, snapshot);

@@ -7,6 +7,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/stack/pve/haruleconflicts.h"
 #include "core/stack/pve/harules.h"
 
 #include <QSet>
@@ -22,43 +23,6 @@ namespace
 bool sharesServiceWith(const PveHaRule &rule, const QList<ServiceName> &services)
 {
     return std::ranges::find_first_of(rule.services, services) != rule.services.end();
-}
-
-bool hasSeveralPriorities(const PveHaRule &rule)
-{
-    return QSet<int>(rule.priorities.cbegin(), rule.priorities.cend()).size() > 1;
-}
-
-// Whether a resource affinity rule contradicts the node affinity rules of its services.
-bool contradictsNodeRules(const PveHaRule &affinity, const PveHaStatus &status)
-{
-    QMap<NodeName, int> nodes;
-    qsizetype restricted = 0;
-    for (const ServiceName &service : affinity.services) {
-        const QList<const PveHaRule *> rules = nodeRulesOf(service, status);
-        if (rules.isEmpty())
-            continue;
-        if (rules.size() > 1 || hasSeveralPriorities(*rules.first()))
-            return true;
-        const PveHaRule &rule = *rules.first();
-        if (!rule.avoidsNodes)
-            nodes.insert(rule.priorities);
-        for (const PveLrm &lrm : status.lrms) {
-            if (rule.priorityOf(lrm.node))
-                nodes.insert(lrm.node, 0);
-        }
-        ++restricted;
-    }
-    return affinity.kind == PveRuleKind::Apart && nodes.size() < restricted;
-}
-
-// The manager drops a whole rule that conflicts with another one (PVE::HA::Rules::transform).
-bool isDroppedByManager(const PveHaRule &rule, const PveHaStatus &status)
-{
-    return std::ranges::any_of(status.rules, [&](const PveHaRule &other) {
-        return &other != &rule && sharesServiceWith(other, rule.services)
-            && (other.kind == PveRuleKind::Nodes || contradictsNodeRules(other, status));
-    });
 }
 
 QStringList serviceIdsOf(const QList<ServiceName> &services)

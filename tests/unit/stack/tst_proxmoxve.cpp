@@ -166,8 +166,8 @@ void TstProxmoxVe::aPinnedGuestStaysDown_data()
 {
     QTest::addColumn<QByteArray>("rules");
     QTest::addColumn<bool>("down");
-    const auto row = [](const char *name, const char *rules, bool down) {
-        QTest::newRow(name) << QByteArray(rules) << down;
+    const auto row = [](const char *name, const QByteArray &rules, bool down) {
+        QTest::newRow(name) << rules << down;
     };
     row("nothing", "vm: 100\n\tstate started\n\n", false);
     row("a restricted group",
@@ -185,6 +185,24 @@ void TstProxmoxVe::aPinnedGuestStaysDown_data()
         "resource-affinity: apart\n\taffinity negative\n\tresources vm:100,vm:101\n", true);
     row("always beside the other one",
         "resource-affinity: together\n\taffinity positive\n\tresources vm:100,vm:101\n", false);
+    // The manager drops the rules of a conflict, and those that cannot be met.
+    const QByteArray here = "node-affinity: here\n\tresources vm:100\n\tstrict 1\n\tnodes ";
+    const QByteArray apart = "resource-affinity: apart\n\taffinity negative\n\tresources vm:100,";
+    const QByteArray with7 = "resource-affinity: with\n\taffinity positive\n\tresources vm:7,";
+    const QByteArray of7 = "node-affinity: other\n\tnodes pve1\n\tresources vm:7\n";
+    row("disable with any value", here + "pve1\n\tdisable 0\n", false);
+    row("avoids the peer", here + "pve2\n\taffinity negative\n", true);
+    row("avoids all nodes", here + "pve1,pve2\n\taffinity negative\n", false);
+    row("avoids with a priority", here + "pve2:1\n\taffinity negative\n", false);
+    row("two node rules", here + "pve1\nnode-affinity: b\n\tnodes pve1\n\tresources vm:100\n",
+        false);
+    row("companions with a rule each", here + "pve1\n" + with7 + "vm:100\n" + of7, false);
+    row("apart on a single node", here + "pve1\n" + apart + "vm:7\n" + of7, false);
+    row("more guests than nodes", apart + "vm:101,vm:7\n", false);
+    row("apart from a companion", apart + "vm:7\n" + with7 + "vm:101\n", true);
+    row("apart and together", apart + "vm:101\n" + with7 + "vm:100,vm:101\n", false);
+    row("apart with priorities",
+        apart + "vm:101\nnode-affinity: b\n\tnodes pve1:2,pve2\n\tresources vm:100\n", false);
 }
 
 void TstProxmoxVe::aPinnedGuestStaysDown()

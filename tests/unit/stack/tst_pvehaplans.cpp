@@ -115,6 +115,9 @@ class TstPveHaPlans : public QObject
 private slots:
     void maintenanceEndsWhenTheContainerRunsAgain();
     void endOfMaintenanceBringsGuestsBack();
+    void theBalancerMayMoveAReturnedGuestAgain();
+    void companionsDoNotReturnAfterMaintenance();
+    void aDrainSeparatesOnlyRunningGuests();
     void failedMigrationEndsWithItsReason();
     void anEarlierFailedTaskIsIgnored();
     void retriedMigrationFailsTheMaintenance();
@@ -169,6 +172,62 @@ void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
     QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan), "done");
     pair.haRules = "ct: 100\n\tfailback 0\n";
     QCOMPARE(planOfPve1(VerbKind::EndMaintenance, pair).impact().harm, Harm::None);
+}
+
+void TstPveHaPlans::theBalancerMayMoveAReturnedGuestAgain()
+{
+    PvePair pair;
+    pair.moreHaLines = "datacenter.cfg:crs: ha=static,ha-auto-rebalance=1\n";
+    const auto drainText
+        = [&pair] { return PvePair::planSummaryText(planOfPve1(VerbKind::Maintenance, pair)); };
+    VERIFY_HAS(drainText(), "decide which ones return");
+    pair.haRules = "node-affinity: home\n\tnodes pve1\n\tresources vm:100\n";
+    VERIFY_HAS(drainText(), "return to their original node");
+    pair.haRules.clear();
+    enterMaintenance(pair);
+    serviceStateChange("pve2", "started", R"("running":1,"maintenance_node":"pve1")", "pve2")(pair);
+    const ActionPlan plan = planOfPve1(VerbKind::EndMaintenance, pair);
+    VERIFY_HAS(PvePair::planSummaryText(plan), "node.balanced");
+    QList<Change> rounds{[](PvePair &now) {
+        now.maintenanceOf.clear();
+        now.nodeStates[0] = "online";
+    }};
+    VERIFY_HAS(SimulatedHaStack(pair, rounds).outcomeOf(plan), "vm:100 is in state");
+    rounds << serviceStateChange("pve2", "migrate", R"("target":"pve1","uid":"b")", "pve2")
+           << serviceStateChange("pve1", "migrate", toPve2, "pve1")
+           << serviceStateChange("pve2", "started", confirmed, "pve2");
+    QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan), "done");
+}
+
+void TstPveHaPlans::companionsDoNotReturnAfterMaintenance()
+{
+    PvePair pair;
+    enterMaintenance(pair);
+    const QByteArray fromPve1 = R"("running":1,"maintenance_node":"pve1")";
+    pair.services = PvePair::service("vm:100", "pve2", "started", fromPve1) + ','
+        + PvePair::service("vm:101", "pve2", "started", fromPve1);
+    pair.running[0] = "";
+    pair.running[1] = "100\n101\n";
+    QCOMPARE(planOfPve1(VerbKind::EndMaintenance, pair).changes.guests.size(), 2);
+    pair.haRules = "resource-affinity: both\n\taffinity positive\n\tresources vm:100,vm:101\n";
+    QCOMPARE(planOfPve1(VerbKind::EndMaintenance, pair).changes.guests.size(), 0);
+}
+
+void TstPveHaPlans::aDrainSeparatesOnlyRunningGuests()
+{
+    PvePair pair;
+    pair.haRules = "resource-affinity: apart\n\taffinity negative\n\tresources vm:100,vm:101\n";
+    const auto moved
+        = [&pair] { return planOfPve1(VerbKind::Maintenance, pair).changes.guests.keys(); };
+    QCOMPARE(moved(), QList<int>());
+    pair.serviceStates[1] = "stopped";
+    pair.running[1] = "";
+    QCOMPARE(moved(), QList<int>{100});
+    QVERIFY(guestPlan(VerbKind::Migrate, 100, pair).blocked());
+    pair.services = PvePair::service("vm:100", "pve1", "started") + ','
+        + PvePair::service("vm:101", "pve1", "started");
+    pair.running[0] = "100\n101\n";
+    QCOMPARE(moved(), QList<int>{100});
 }
 
 void TstPveHaPlans::failedMigrationEndsWithItsReason()

@@ -196,6 +196,21 @@ private slots:
         const QString removal = QString::fromUtf8(shownLine(removeUpdateRecordCommand()));
         QCOMPARE(shell.sent, QStringList({u"pve1# "_s + removal, u"pve2# "_s + removal}));
     }
+
+    void guestsOfTheLoadBalancerAreNotMovedBack()
+    {
+        PvePair pair;
+        pair.moreHaLines = "datacenter.cfg:crs: ha=static,ha-auto-rebalance=1\n";
+        pair.haRules = "node-affinity: home\n\tnodes pve2\n\tresources vm:101\n";
+        const ActionPlan plan = PendingUpdate().plan(pair.snapshot());
+        VERIFY_MENTIONS(updateFindings(plan), "more often than predicted: 100");
+        QCOMPARE(plan.changes.guests.value(100).to, NodeName());
+        QCOMPARE(plan.changes.guests.value(101).to, pve2);
+        QStringList titles;
+        for (const Step &step : plan.steps)
+            titles << logText(step.info.title);
+        QCOMPARE(titles.filter(u" back"_s), QStringList{u"Move the guests of pve2 back"_s});
+    }
 };
 
 BINOME_TEST(TstRollingUpdate)
