@@ -143,6 +143,18 @@ bool waitsForAll(const CorosyncText &conf)
                                                        : u"quorum.two_node");
 }
 
+Message loneNodeReason(const CorosyncSheet &sheet)
+{
+    if (sheet.conf.isOn(u"quorum.auto_tie_breaker"))
+        return Message::tr(
+            "if the tie breaker node fails, the other loses quorum: add a quorum server");
+    if (sheet.context.byPacemaker)
+        return Message::tr("if one node fails, the other loses quorum, and takes over only if "
+                           "no-quorum-policy is “ignore”: set two_node, or add a quorum server");
+    return Message::tr(
+        "if one node fails, the other loses quorum and also stops: add a quorum server");
+}
+
 void checkExpectedVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
 {
     const CorosyncText &conf = sheet.conf;
@@ -167,11 +179,8 @@ void checkExpectedVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
                                    {neededAtStart, total}),
                        Message::tr("the cluster has no quorum after its next start"));
     } else if (sheet.nodes.size() == 2 && !hasDevice && !conf.isOn(u"quorum.two_node")) {
-        sheet.addIssue(
-            "C35", Severity::Warning, sheet.head(u"quorum"), votequorumManual,
-            Message::tr("two nodes without a quorum server"),
-            Message::tr(
-                "if one node fails, the other loses quorum and also stops: add a quorum server"));
+        sheet.addIssue("C35", Severity::Warning, sheet.head(u"quorum"), votequorumManual,
+                       Message::tr("two nodes without a quorum server"), loneNodeReason(sheet));
     } else if (votes.expected > total) {
         sheet.addIssue("C35", Severity::Warning, line, votequorumManual,
                        Message::tr("expected_votes is %1, but the cluster has %2 votes",

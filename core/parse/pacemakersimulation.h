@@ -17,6 +17,7 @@
 namespace Core
 {
 // Sections: "basis" (crm_mon's XML), "node-loss NODE" and "network-loss NODE" (simulations).
+// The loss of the queried node itself is its own view of it: alone, and without quorum.
 Expected<PacemakerPredictions> parsePacemakerPredictions(QByteArrayView text);
 // Sections: "basis", "change" and optionally "follow-up" (simulations).
 Expected<PacemakerTrial> parsePacemakerTrial(QByteArrayView text);

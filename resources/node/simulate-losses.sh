@@ -4,6 +4,7 @@
 #
 # Follows simulate-start.sh. Simulates the loss of each node other than $self, and of its network.
 # A lost network is simulated by setting the node's connectivity attributes to 0.
+# The loss of $self is simulated as $self sees it: the others have vanished, and so has quorum.
 #
 # shellcheck disable=SC2013 # ids and node names have no spaces
 # Inputs: work self
@@ -12,8 +13,10 @@ for id in $(sed -nE 's/.*<primitive.* id="([^"]*)".* type="(pingd?|ethmonitor)".
   name=$(CIB_file=$work/cib crm_resource --resource "$id" --get-parameter name 2>/dev/null)
   case $name in ''|*[!A-Za-z0-9_.-]*) ;; *) attributes="$attributes|$name";; esac
 done
+set --
 for node in $(sed -n 's/.*<node name="\([A-Za-z0-9_.-]*\)".* online="true".* type="member".*/\1/p' "$work/basis"); do
   [ "$node" != "$self" ] || continue
+  set -- "$@" --node-fail "$node"
   cp "$work/cib" "$work/trial"
   echo "== node-loss $node"
   settle --node-fail "$node"
@@ -23,3 +26,11 @@ for node in $(sed -n 's/.*<node name="\([A-Za-z0-9_.-]*\)".* online="true".* typ
   echo "== network-loss $node"
   settle
 done
+! grep -q ' no-quorum-policy="ignore"' "$work/basis" || exit 0
+# The controller sets no-quorum-panic once it has had quorum; only then does a node fence itself.
+sed 's/ no-quorum-panic="[^"]*"//; s/^<cib /<cib no-quorum-panic="1" /' "$work/cib" >"$work/trial"
+# crm_simulate fails if blocked actions leave the transition incomplete, but saves the result of the others.
+crm_simulate --xml-file "$work/trial" --simulate --save-output "$work/next" --quorum false "$@" 2>/dev/null |
+  grep -i '^Revised cluster status' >/dev/null || exit 0
+echo "== node-loss $self"
+status "$work/next"

@@ -85,6 +85,10 @@ Consequence quorumEntryAfterLoss(const NodeName &observer, const LostParts &loss
         return timelineEntry(VerdictState::Unknown, "rule 22",
                              QT_TRANSLATE_NOOP("Core", "the quorum server %1 is unreachable"),
                              {server.text()}, evidence);
+    if (votes->needed < machine.quorum.value->quorum)
+        return timelineEntry(VerdictState::Ok, "rule 2",
+                             QT_TRANSLATE_NOOP("Core", "%1 keeps quorum as the tie breaker"),
+                             {observer.text()}, evidence);
     const QList<Argument> arguments{observer.text(), qint64(votes->left), qint64(votes->needed)};
     if (votes->left >= votes->needed)
         return timelineEntry(
@@ -218,7 +222,7 @@ void NodeLoss::predictNodeLoss(Prediction &prediction, const LostParts &loss) co
         return predictWithoutSurvivor(prediction, loss, there);
     prediction.timeline << checks.quorum;
     if (checks.quorum.state == VerdictState::Warning)
-        return predictQuorumLoss(prediction, lost, survivingNode);
+        return predictQuorumLoss(prediction, loss, checks);
     const bool bothKeepQuorum = !loss.cutOff.isEmpty()
         && quorumEntryAfterLoss(lost, {.nodes = {survivingNode}, .disk = true}, m_snapshot).state
             == VerdictState::Ok;
@@ -278,12 +282,24 @@ void NodeLoss::predictFenceRace(Prediction &prediction, const LostParts &loss) c
         prediction.timeline << fenceLoopEntry();
 }
 
-void NodeLoss::predictQuorumLoss(Prediction &prediction, const NodeName &lost,
-                                 const NodeName &survivingNode) const
+void NodeLoss::predictQuorumLoss(Prediction &prediction, const LostParts &loss,
+                                 const SurvivorChecks &checks) const
 {
+    const NodeName lost = loss.nodes.first();
+    const NodeName survivingNode = peerOf(m_snapshot, lost);
+    // A guest that requires neither quorum nor fencing restarts all the same.
+    SurvivorChecks exempt = checks;
+    exempt.quorum.state = VerdictState::Ok;
     prediction.timeline << m_kind.withoutQuorum(survivingNode);
     setGuestOutcomes(prediction, [&](const GuestView &guest, GuestFate &fate) {
-        if (m_kind.stopsWithoutQuorum(guest, m_snapshot))
+        const bool needsRestart = guest.service && guest.hosts.contains(lost);
+        GuestView onSurvivor = guest;
+        onSurvivor.hosts = {survivingNode};
+        if (needsRestart && !checks.requiresFencing
+            && !m_kind.stopsWithoutQuorum(onSurvivor, m_snapshot))
+            fate
+                = predictRestart({guest, survivingNode, loss.link, m_takeover, m_snapshot}, exempt);
+        else if (needsRestart || m_kind.stopsWithoutQuorum(guest, m_snapshot))
             setGuestOutcome(fate, Fate::StaysDown, "rule 1",
                             QT_TRANSLATE_NOOP("Core", "down until quorum is restored"));
         else if (guest.hosts.contains(lost))

@@ -47,8 +47,8 @@ private:
         for (qsizetype i = 0; i < m_guests.size(); ++i)
             decideFate(m_guests[i], prediction.guests[i]);
     }
-    void predictQuorumLoss(Prediction &prediction, const NodeName &lost,
-                           const NodeName &survivingNode) const;
+    void predictQuorumLoss(Prediction &prediction, const LostParts &loss,
+                           const SurvivorChecks &checks) const;
     SurvivorChecks checkSurvivor(const LostParts &loss, const NodeName &survivingNode) const;
     void predictWithoutSurvivor(Prediction &prediction, const LostParts &loss,
                                 const Consequence &why) const;

@@ -34,6 +34,28 @@ int inheritableDiskVotes(const Machine &survivor)
         ? configuredDiskVotes(*survivor.configuration.value)
         : 0;
 }
+
+// With auto_tie_breaker, half of the votes are enough for the partition that has the lowest node id
+// (are_we_quorate in votequorum.c). Returns nullopt if the file names another tie breaker.
+std::optional<VotesLeft> votesWithTieBreaker(int left, const Machine &machine)
+{
+    const QuorumState &quorum = *machine.quorum.value;
+    if (!quorum.flags.contains(u"AutoTieBreaker") || !quorum.quorate || left >= quorum.quorum
+        || left != quorum.expectedVotes / 2)
+        return VotesLeft{left, quorum.quorum};
+    if (left == quorum.totalVotes) // the tie is already won
+        return VotesLeft{left, left};
+    if (!machine.corosync.known() || !machine.configuration.value
+        || firstWith(machine.configuration.value->unchecked, &UncheckedSetting::key,
+                     QStringLiteral("auto_tie_breaker_node")))
+        return std::nullopt;
+    const CorosyncQuorum &corosync = *machine.corosync.value;
+    const bool isLowest
+        = std::ranges::all_of(corosync.nodes, [&corosync](const CorosyncNode &node) {
+              return node.id >= corosync.nodeId;
+          });
+    return VotesLeft{left, isLowest ? left : quorum.quorum};
+}
 } // namespace
 
 bool hasQuorumReport(const Machine &machine)
@@ -77,7 +99,7 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const LostVotes &go
     if (gone.quorumDisk)
         left -= quorumServerVotesOf(machine, snapshot).value_or(0);
     if (gone.node.isEmpty())
-        return VotesLeft{left, quorum.quorum};
+        return votesWithTieBreaker(left, machine);
     const Member *member = machine.members.known()
         ? firstWith(*machine.members.value, &Member::name, gone.node)
         : nullptr;
@@ -87,7 +109,7 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const LostVotes &go
         left += inheritableDiskVotes(machine);
     if (member->state == MemberState::Member)
         left -= votesOf(gone.node, machine, snapshot);
-    return VotesLeft{left, quorum.quorum};
+    return votesWithTieBreaker(left, machine);
 }
 
 // One node without master_wins is enough, because its peer may be the master.

@@ -21,9 +21,10 @@ struct Scenario {
     QList<EvidenceRef> evidence = {};
 };
 
-Scenario scenarioOn(const NodeName &survivor, const ClusterSnapshot &snapshot,
-                    QMap<NodeName, PacemakerSimulation> PacemakerPredictions::*failure
-                    = &PacemakerPredictions::nodeLoss)
+using SimulatedFailures = QMap<NodeName, PacemakerSimulation> PacemakerPredictions::*;
+
+Scenario scenarioOf(SimulatedFailures failure, const NodeName &failed, const NodeName &survivor,
+                    const ClusterSnapshot &snapshot)
 {
     const Machine &machine = machineOf(snapshot, survivor);
     Scenario scenario{.now = pacemakerStatusOn(survivor, snapshot),
@@ -31,12 +32,18 @@ Scenario scenarioOn(const NodeName &survivor, const ClusterSnapshot &snapshot,
     const PacemakerPredictions *predictions = freshFact(machine, machine.pacemakerPredictions);
     if (!scenario.now || !predictions || !machine.pacemakerPredictionsCurrent)
         return scenario;
-    const auto found = (predictions->*failure).constFind(peerOf(snapshot, survivor));
+    const auto found = (predictions->*failure).constFind(failed);
     if (found != (predictions->*failure).cend()) {
         scenario.simulation = &*found;
         scenario.evidence << machine.pacemakerPredictions.evidence;
     }
     return scenario;
+}
+
+Scenario scenarioOn(const NodeName &survivor, const ClusterSnapshot &snapshot,
+                    SimulatedFailures failure = &PacemakerPredictions::nodeLoss)
+{
+    return scenarioOf(failure, peerOf(snapshot, survivor), survivor, snapshot);
 }
 
 Message missingSimulationText(const NodeName &survivor, const ClusterSnapshot &snapshot)
@@ -175,6 +182,12 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
     hosts.removeAll(peerOf(snapshot, to)); // an unmanaged resource stays recorded on the lost node
     if (!hosts.isEmpty())
         return placementOutcome(Fate::Restarts, {}, scenario);
+    if (hostsOf(name, scenario.simulation->after).contains(to))
+        return placementOutcome(Fate::StaysDown,
+                                Message::tr("Pacemaker may start it on %1 only at its next recheck "
+                                            "(cluster-recheck-interval)",
+                                            {to.text()}),
+                                scenario);
     GuestFate fate = placementOutcome(
         Fate::StaysDown, notStartedReason(name, to, *scenario.now, snapshot), scenario);
     if (placementObstacleOn(to, name, *scenario.now, snapshot).isEmpty())
@@ -204,6 +217,20 @@ std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeNam
             Message::tr("restart on %1 because a dependency restarts", {survivor.text()}), scenario,
             survivor);
     return std::nullopt;
+}
+
+bool runsWithoutQuorum(const GuestView &guest, const NodeName &node,
+                       const ClusterSnapshot &snapshot)
+{
+    const Scenario scenario = scenarioOf(&PacemakerPredictions::nodeLoss, node, node, snapshot);
+    const QString name = guest.name.text();
+    if (scenario.simulation)
+        return hostsAfter(name, *scenario.simulation).contains(node);
+    if (!scenario.now)
+        return false;
+    const QString &policy = scenario.now->options.withoutQuorum;
+    return policy == u"ignore"
+        || (policy == u"freeze" && hostsOf(name, *scenario.now).contains(node));
 }
 
 QList<Consequence> predictNonGuestLosses(const NodeName &survivor, const ClusterSnapshot &snapshot)

@@ -12,6 +12,9 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
                            const ClusterSnapshot &snapshot);
 std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeName &survivor,
                                            const ClusterSnapshot &snapshot);
+// Whether the node runs the guest once it is alone and has no quorum.
+bool runsWithoutQuorum(const GuestView &guest, const NodeName &node,
+                       const ClusterSnapshot &snapshot);
 // Clones and resources on remote nodes that would run nowhere.
 QList<Consequence> predictNonGuestLosses(const NodeName &survivor, const ClusterSnapshot &snapshot);
 std::optional<GuestFate> predictNetworkLoss(const GuestView &guest,

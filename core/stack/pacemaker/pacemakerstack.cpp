@@ -265,9 +265,7 @@ std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
 bool PacemakerStack::stopsWithoutQuorum(const GuestView &guest,
                                         const ClusterSnapshot &snapshot) const
 {
-    const PacemakerStatus *status = pacemakerStatusOn(guest.hosts.value(0), snapshot);
-    const QString policy = status ? status->options.withoutQuorum : QString();
-    return guest.service && policy != u"ignore" && policy != u"freeze";
+    return guest.service && !runsWithoutQuorum(guest, guest.hosts.value(0), snapshot);
 }
 
 bool PacemakerStack::awaitsFencing(const NodeName &victim, const NodeName &by,

@@ -6,6 +6,7 @@
 #include "core/clusterconf/meaning.h"
 #include "core/clusterconf/redactedconf.h"
 #include "core/clusterconf/rollback.h"
+#include "core/model/facts/firstof.h"
 #include "core/parse/corosync.h"
 #include "core/stack/stacks.h"
 #include "tests/testmain.h"
@@ -92,6 +93,7 @@ private slots:
     void theSuggestedFixCorrectsTheMistake_data();
     void theSuggestedFixCorrectsTheMistake();
     void changesThatCannotBeReloadedAreReported();
+    void aLonePacemakerNodeIsNotSaidToStop();
     void theVersionIsRaisedInPlace();
     void rollbackRestoresTheRedactedKey();
     void changesAreListedPerSetting();
@@ -329,6 +331,18 @@ void TstCorosyncConf::addingAQuorumServerMustKeepQuorum()
         now);
     QVERIFY2(PvePair::planSummaryText(more).contains("conf.votes.present"),
              PvePair::planSummaryText(more).constData());
+}
+
+void TstCorosyncConf::aLonePacemakerNodeIsNotSaidToStop()
+{
+    const QByteArray text = whole.first(whole.indexOf("    device {")) + "}\n";
+    for (const bool byPacemaker : {false, true}) {
+        const LintResult result = lintCorosync(text, {.byPacemaker = byPacemaker});
+        const Finding *advice = firstWith(result.findings, &Finding::id, u"C35"_s);
+        QVERIFY(advice);
+        QCOMPARE(logText(advice->reason).contains(u"stops"), !byPacemaker);
+        QCOMPARE(logText(advice->reason).contains(u"no-quorum-policy"), byPacemaker);
+    }
 }
 
 BINOME_TEST(TstCorosyncConf)

@@ -44,6 +44,18 @@ Outputs withTwoNodeQuorum(Outputs outputs)
               "Flags: 2Node Quorate WaitForAll\n    Nodeid Votes Name\n1 1 n1\n2 1 n2\n";
     return outputs;
 }
+
+// Each node has one of the two expected votes.
+Outputs withoutThirdVote(const QByteArray &flags)
+{
+    return withTwoNodeQuorum(Outputs()).replace("Quorum: 1\nFlags: 2Node Quorate WaitForAll",
+                                                "Quorum: 2\nFlags: Quorate " + flags);
+}
+
+bool losesQuorum(const Prediction &prediction)
+{
+    return firstWith(prediction.timeline, &Consequence::turn, Turn::LosesQuorum);
+}
 } // namespace
 
 class TstPacemakerPrediction : public QObject
@@ -345,6 +357,31 @@ private slots:
         const Verdict service = freshHealth(outputs.snapshot()).service;
         QCOMPARE(service.state, VerdictState::Bad);
         QCOMPARE(logText(service.headline), headline);
+    }
+
+    void theLowestNodeIdWinsATie()
+    {
+        ClusterSnapshot snapshot = withoutThirdVote("AutoTieBreaker").snapshot();
+        const QList<Failure> lossOfN2{{FailureKind::Hang, n2}};
+        QVERIFY(losesQuorum(predictPacemakerFailure(snapshot)));
+        QCOMPARE(logText(predictPacemakerFailure(snapshot, lossOfN2).timeline.value(0).text),
+                 u"n1 keeps quorum as the tie breaker"_s);
+        snapshot.machines[n1].configuration.value.value().unchecked
+            << UncheckedSetting{.key = u"auto_tie_breaker_node"_s};
+        QCOMPARE(predictPacemakerFailure(snapshot, lossOfN2).timeline.value(0).state,
+                 VerdictState::Unknown);
+        QVERIFY(losesQuorum(
+            predictPacemakerFailure(withoutThirdVote("LastManStanding").snapshot(), lossOfN2)));
+    }
+
+    void aFrozenSurvivorKeepsItsResourcesAndStartsNoOthers()
+    {
+        const Prediction loss = predictPacemakerFailure(
+            withoutThirdVote("")
+                .replace(R"(no-quorum-policy="stop")", R"(no-quorum-policy="freeze")")
+                .snapshot());
+        QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::StaysDown);
+        QCOMPARE(fateOf(u"web"_s, loss).fate, Fate::GoesOn);
     }
 
     void failedActionsAndFailCountsAreFindings()
