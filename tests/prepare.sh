@@ -7,5 +7,6 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
+sites/withpacemaker.sh true
 drbdpair/umlmachines.sh
 for suite in bookworm trixie; do BINOME_BARE_SUITE=$suite realpair/baremachines.sh; done
