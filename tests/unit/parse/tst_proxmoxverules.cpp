@@ -25,7 +25,9 @@ void TstProxmoxVeRules::booleanRuleOptionsAreParsedAsInProxmox_data()
     QTest::newRow("not strict") << QByteArray("\tstrict 0\n") << false;
     QTest::newRow("disabled") << QByteArray("\tstrict 1\n\tdisable 1\n") << false;
     QTest::newRow("disabled, the word alone") << QByteArray("\tstrict 1\n\tdisable\n") << false;
-    QTest::newRow("enabled again") << QByteArray("\tstrict 1\n\tdisable 0\n") << true;
+    // The manager only tests whether the key exists; the API deletes it to enable a rule.
+    QTest::newRow("disabled, whatever the value")
+        << QByteArray("\tstrict 1\n\tdisable 0\n") << false;
 }
 
 void TstProxmoxVeRules::booleanRuleOptionsAreParsedAsInProxmox()
