@@ -40,7 +40,7 @@ new=$(mktemp "${1%/*}/.binome.XXXXXX") || exit
 trap 'rm -f "$new"' EXIT
 trap 'exit 1' HUP INT PIPE TERM
 read -r sum && cat >"$new" && echo "$sum  $new" | sha256sum -c --status &&
-  chmod "$2" "$new" && sync "$new" && mv -f "$new" "$1")sh";
+  chmod "$2" "$new" && flush "$new" && mv -f "$new" "$1")sh";
 
 // redacted() masks the value after "secret=".
 constexpr auto readSecretScript
@@ -130,7 +130,8 @@ std::vector<Step> installSteps(const SetupState &state, const QList<Package> &re
 
 Command writeCommand(const NewFile &file)
 {
-    Command command = shellCommand(writeScript, {file.path, file.mode},
+    const QByteArray script = nodeScript(u"flush.sh"_s).toUtf8() + writeScript;
+    Command command = shellCommand(script.constData(), {file.path, file.mode},
                                    sha256Of(file.content) + '\n' + file.content);
     command.shownAs = previewOf(
         commandLine({u"install"_s, u"-D"_s, u"-m"_s, file.mode, u"/dev/stdin"_s, file.path}));

@@ -46,9 +46,11 @@ sub section {
 sub option { my ($text, $key) = @_; return $text =~ /(?:^|[,\s])\Q$key\E=([^,\n]+)/ ? $1 : '' }
 # The option whose key may be left out.
 sub main_option { my ($text, $key) = @_; return option($text, $key) || (grep { !/=/ } split /,/, $text)[0] }
+sub replaced { my ($text, $pattern, $new) = @_; $text =~ s/$pattern/$new/g; return $text }
+sub unescaped { my ($path) = @_; return replaced($path, qr/\\040/, ' ') }
 sub found { my ($exists, $name) = @_; return ($exists ? 'present' : 'missing') . " $name" }
 
-my %mounts = map { my @field = split; ($field[1] =~ s/\\040/ /gr, [@field[0, 2]]) } lines_of("$root/proc/mounts");
+my %mounts = map { my @field = split; (unescaped($field[1]), [@field[0, 2]]) } lines_of("$root/proc/mounts");
 
 # Looking at a file can hang on a network mount, which therefore counts as proof, and on a
 # suspended pool.
@@ -58,7 +60,7 @@ sub usable {
  $folder =~ s{/?[^/]*$}{} while $folder && !$mounts{$folder};
  my ($source, $type) = @{ $mounts{ $folder || '/' } || [] };
  return 1 if $folder && $type =~ /^(nfs4?|cifs|smb3|ceph|gfs2|ocfs2|autofs|fuse\.(glusterfs|ceph-fuse|sshfs))$/;
- my $pool = $source =~ s{/.*}{}r;
+ my $pool = replaced($source, qr{/.*}, '');
  return 0 if $type eq 'zfs' && grep { /SUSPENDED/ } lines_of("$root/proc/spl/kstat/zfs/$pool/state");
  return $test->("$root$path");
 }
@@ -108,7 +110,7 @@ sub has_usb_device {
  my ($id, $port) = @_;
  my $devices = "$root/sys/bus/usb/devices";
  return scalar grep {
-  join(':', lines_of("$devices/$_/idVendor"), lines_of("$devices/$_/idProduct")) =~ s/\n//gr eq lc $id
+  replaced(join(':', lines_of("$devices/$_/idVendor"), lines_of("$devices/$_/idProduct")), qr/\n/, '') eq lc $id
  } $port || names_in($devices);
 }
 
@@ -129,12 +131,12 @@ sub mapping {
  return found($usable, $name);
 }
 
-sub optional { my ($result) = @_; return $result =~ s/^missing/optional/r }
+sub optional { my ($result) = @_; return replaced($result, qr/^missing/, 'optional') }
 
 sub mount_entry {
  my ($value) = @_;
  my ($source, undef, undef, $options) = split ' ', $value;
- my $result = $source =~ m{^/} ? path($source =~ s/\\040/ /gr) : '';
+ my $result = $source =~ m{^/} ? path(unescaped($source)) : '';
  return optional($result) || () if ",$options," =~ /,optional,/;
  # A folder of the same name may hold other data.
  return $source =~ m{^/dev/} || $result =~ /^missing/ ? $result : 'unchecked';
@@ -152,7 +154,7 @@ sub usb_device {
 my %custom_models;
 sub custom_model {
  my ($name) = @_;
- return $custom_models{$name} //= section('virtual-guest/cpu-models.conf', $name =~ s/^custom-//r);
+ return $custom_models{$name} //= section('virtual-guest/cpu-models.conf', replaced($name, qr/^custom-/, ''));
 }
 
 sub needs {
@@ -168,7 +170,7 @@ sub needs {
  return if $key =~ /^numa\d+$/ && !option($value, 'hostnodes');
  return if $key eq 'rng0' && $value !~ /hwrng/;
  return stored_file($value, 'executable') if $key eq 'hookscript';
- return map { stored_file(s/^\w+=//r) } split /,/, $value if $key eq 'cicustom';
+ return map { stored_file(replaced($_, qr/^\w+=/, '')) } split /,/, $value if $key eq 'cicustom';
  return $value eq 'socket' ? () : path($value) if $key =~ /^(serial|parallel)\d+$/;
  return path(main_option($value, 'path')) if $key =~ /^dev\d+$/;
  return mount_entry($value) if $key eq 'lxc.mount.entry';
@@ -176,7 +178,7 @@ sub needs {
  return mapping('pci', $mapping) if $key =~ /^hostpci\d+$/ && $mapping && $value !~ /romfile=|mdev=/;
  return 'unchecked' if $key !~ /^usb\d+$/;
  return mapping('usb', $mapping) if $mapping;
- return usb_device(main_option($value, 'host') =~ s/0x//gr);
+ return usb_device(replaced(scalar main_option($value, 'host'), qr/0x/, ''));
 }
 
 # Without a version, a Windows VM keeps that of the QEMU that created it, from 9.1 on. An older

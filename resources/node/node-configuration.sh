@@ -53,5 +53,7 @@ for device in "$root"/sys/class/net/*/device; do
   device=${device%/*}
   ! read -r address <"$device/address" || echo "${device##*/} $address"
 done | item file "(interfaces)"
-timeout 5 lsblk -e 147,230 -io NAME,SIZE,LOG-SEC,SERIAL,FSTYPE | item file "(disks)"
+# The lsblk of Debian 7 has no SERIAL column.
+{ timeout 5 lsblk -e 147,230 -io NAME,SIZE,LOG-SEC,SERIAL,FSTYPE ||
+  timeout 5 lsblk -e 147,230 -io NAME,SIZE,LOG-SEC,FSTYPE; } | item file "(disks)"
 echo end

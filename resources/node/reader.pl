@@ -6,7 +6,7 @@
 # `perl -e` program, without indentation and comment lines.
 #
 # Arguments: NONCE MARKER MAY_HOLD, then @PROBE_FIELDS for each probe.
-# It must run on Perl 5.14 (Proxmox VE 3) with only the strict and warnings modules.
+# It must run on Perl 5.10.1 (RHEL 6) with only the strict and warnings modules.
 # Times are centiseconds since boot, unless a name says otherwise.
 package main;
 use strict;
@@ -157,7 +157,7 @@ sub command_of {
     my $word = qr{[\w./%+-]+|'[^']*'};
     my ($line) = $probe->{script} =~ /^exec ($word(?: $word)*)$/
         or return ('sh', '-c', $probe->{script}, "$marker$probe->{id}");
-    return map { s/^'|'$//gr } $line =~ /$word/g;
+    return map { /^'(.*)'\z/s ? "$1" : $_ } $line =~ /$word/g;
 }
 
 # Each memory page that either process writes between fork and exec is copied. The parent therefore prepares
@@ -175,8 +175,7 @@ sub start_child {
     if (defined $child && $child == 0) {
         no warnings 'exec';
         setpgrp;
-        exec { $command[0] } @command;
-        syswrite STDERR, "$command[0]: $!\n";
+        exec { $command[0] } @command or syswrite STDERR, "$command[0]: $!\n";
         exit $STATUS_NOT_FOUND;
     }
     close $exec_writer;

@@ -3,6 +3,7 @@
 #include "core/action/run/jobrecord.h"
 
 #include "core/action/steps/steps.h"
+#include "core/base/nodescript.h"
 #include "core/model/facts/jobjson.h"
 
 namespace Core
@@ -11,11 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The sync of an old coreutils flushes every device, and hangs on a suspended one. Proxmox VE 3 has
-// Perl instead.
-constexpr auto jobRecordPrelude = R"sh(umask 022; file=$BINOME_ROOT$1
-flush() { perl -MIO::Handle -e 'open F, "<", shift and F->sync or exit 1' "$1" 2>/dev/null || sync "$1"; }
-)sh";
+constexpr auto jobRecordPrelude = "umask 022; file=$BINOME_ROOT$1\n";
 constexpr auto storeJobRecordScript
     = R"sh(mkdir -p "${file%/*}" && cat >"$file.new" && flush "$file.new" &&
 mv -f "$file.new" "$file" && flush "${file%/*}")sh";
@@ -24,7 +21,8 @@ constexpr auto removeJobRecordScript
 
 Command jobRecordCommand(const char *script, const QString &file)
 {
-    return scriptCommand(QString::fromLatin1(jobRecordPrelude) + QString::fromLatin1(script),
+    return scriptCommand(nodeScript(u"flush.sh"_s) + QString::fromLatin1(jobRecordPrelude)
+                             + QString::fromLatin1(script),
                          {file});
 }
 } // namespace
