@@ -16853,10 +16853,12 @@
     </message>
     <message>
         <source>Perl is not installed on %1, so its state is updated slowly</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Perl n’est pas installé sur %1&#xa0;: son état est actualisé lentement</translation>
     </message>
     <message>
         <source>Without Perl, the node is polled less often to limit its load. Install Perl, then reopen the cluster.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Sans Perl, le nœud est interrogé moins souvent pour limiter sa charge. Installez Perl, puis rouvrez le cluster.</translation>
     </message>
     <message>
@@ -21914,6 +21916,7 @@
     </message>
     <message>
         <source>Perl missing on %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Perl absent de %1</translation>
     </message>
     <message>
@@ -24271,6 +24274,74 @@
     <message>
         <source>These guests will move to %1: %2. Afterwards, HA&apos;s rules and load balancer decide which ones return</source>
         <translation>Ces VM seront déplacées vers %1&#xa0;: %2. Les règles et l’équilibrage de charge de la HA décideront ensuite de celles qui reviennent</translation>
+    </message>
+    <message>
+        <source>The login succeeds, but the probes do not start</source>
+        <translation>La connexion réussit, mais les sondes ne démarrent pas</translation>
+    </message>
+    <message>
+        <source>The login shell exited with status %1 instead of running the probes</source>
+        <translation>Le shell de connexion s’est terminé avec le code %1 au lieu d’exécuter les sondes</translation>
+    </message>
+    <message>
+        <source>no node can be queried</source>
+        <translation>aucun nœud ne peut être interrogé</translation>
+    </message>
+    <message>
+        <source>its RAID controller no longer lists it, so an array may be degraded</source>
+        <translation>son contrôleur RAID ne le liste plus&#xa0;: une grappe est peut-être dégradée</translation>
+    </message>
+    <message>
+        <source>Check the array with the controller&apos;s tool or the BMC. If you have replaced or removed the disk, accept this problem</source>
+        <translation>Vérifiez la grappe avec l’outil du contrôleur ou la carte IPMI. Si vous avez remplacé ou retiré le disque, acceptez ce problème</translation>
+    </message>
+    <message>
+        <source>the disks behind %1 are checked, but not the state of the array, so a degraded array may go unnoticed</source>
+        <translation>les disques de %1 sont contrôlés, mais pas l’état de la grappe&#xa0;: une grappe dégradée peut passer inaperçue</translation>
+    </message>
+    <message>
+        <source>neither the state of the array nor the disks behind %1 are checked, so a degraded array goes unnoticed</source>
+        <translation>ni l’état de la grappe ni les disques de %1 ne sont contrôlés&#xa0;: une grappe dégradée passe inaperçue</translation>
+    </message>
+    <message>
+        <source>Monitor the array with the controller&apos;s tool or the BMC, then accept this problem</source>
+        <translation>Surveillez la grappe avec l’outil du contrôleur ou la carte IPMI, puis acceptez ce problème</translation>
+    </message>
+    <message>
+        <source>Slow monitoring of %1</source>
+        <translation>Surveillance ralentie de %1</translation>
+    </message>
+    <message>
+        <source>Some checks fail on %1</source>
+        <translation>Des contrôles échouent sur %1</translation>
+    </message>
+    <message>
+        <source>%1. A fault there may go unnoticed</source>
+        <translation>%1. Un défaut peut y passer inaperçu</translation>
+    </message>
+    <message>
+        <source>Read the output of each probe, and repair its tool or the rights of the login</source>
+        <translation>Lisez la sortie de chaque sonde, puis réparez son outil ou les droits du compte</translation>
+    </message>
+    <message>
+        <source>its state is not monitored</source>
+        <translation>son état n’est pas surveillé</translation>
+    </message>
+    <message>
+        <source>Log in to %1 with the same account, and check its shell, its startup files and sudo</source>
+        <translation>Connectez-vous à %1 avec le même compte, puis vérifiez son shell, ses fichiers de démarrage et sudo</translation>
+    </message>
+    <message>
+        <source>Perl is missing or does not work on %1, so its state is updated slowly</source>
+        <translation>Perl est absent ou ne fonctionne pas sur %1&#xa0;: son état est actualisé lentement</translation>
+    </message>
+    <message>
+        <source>Install or repair Perl 5.10 or later, then reopen the cluster</source>
+        <translation>Installez ou réparez Perl 5.10 ou plus récent, puis rouvrez le cluster</translation>
+    </message>
+    <message>
+        <source>Cannot run %1 on %2</source>
+        <translation>Impossible d’exécuter %1 sur %2</translation>
     </message>
 </context>
 <context>

@@ -110,6 +110,8 @@ void Collector::connectProbeSignals(Member &member)
     connect(
         probes, &MachineProbes::errorChanged, this,
         [&member](const std::optional<Error> &error) { member.connection.setProbeError(error); });
+    connect(probes, &MachineProbes::readerStarted, &member.connection,
+            &Connection::noteReaderStart);
     connect(probes, &MachineProbes::found, this, [this, probes](const QStringList &ids) {
         const NodeName name = probes->context().name;
         queue({name, Observer(name), {ProvidersFact{ids}}});
@@ -319,7 +321,8 @@ void Collector::queuePatchIfNewest(const Patch &patch, const ProbeId &probe, qui
 std::optional<NodeShell> Collector::shellOf(const NodeName &node) const
 {
     Member *member = memberOf(node);
-    if (!member || member->connection.contact().state != ContactState::Connected)
+    if (!member || member->connection.contact().state != ContactState::Connected
+        || member->connection.runsNoReader())
         return std::nullopt;
     return NodeShell{&member->connection.transport(), member->probes.sudo()};
 }

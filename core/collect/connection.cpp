@@ -30,6 +30,11 @@ Error missingProbeResult()
 {
     return {ErrorKind::Timeout, Message::tr("No response"), {}};
 }
+
+Error stuckLoginError()
+{
+    return {ErrorKind::Timeout, Message::tr("The login succeeds, but the probes do not start"), {}};
+}
 } // namespace
 
 Connection::Connection(NodeName machine, std::unique_ptr<Transport> transport, const Clock &clock,
@@ -59,6 +64,7 @@ void Connection::close()
     m_transport->close();
     if (std::exchange(m_isTransportReady, false))
         emit ended();
+    m_probeError.reset();
     setContact(ContactState::NeverTried, {}, {});
 }
 
@@ -68,6 +74,8 @@ void Connection::reconnect()
     if (m_contact.state == ContactState::Silent) {
         markConnectionLost(missingProbeResult());
         m_transport->close();
+    } else if (m_isTransportReady && runsNoReader()) {
+        logInAgain();
     }
     if (m_contact.state != ContactState::Connected)
         m_nextRetryAt = m_clock.elapsed();
@@ -97,11 +105,14 @@ void Connection::onDataReceived()
     m_lastByte = m_clock.now();
     m_failures = 0;
     if (m_contact.state == ContactState::Silent)
-        setContact(ContactState::Connected, m_lastByte, {});
+        setContact(ContactState::Connected, m_lastByte, m_probeError);
 }
 
 void Connection::setProbeError(const std::optional<Error> &error)
 {
+    if (!m_isTransportReady || (error && error->kind == ErrorKind::Cancelled))
+        return;
+    m_probeError = error;
     if (m_contact.state == ContactState::Connected)
         setContact(ContactState::Connected, m_contact.since, error);
 }
@@ -120,24 +131,40 @@ void Connection::checkForSilence()
     if (!m_isTransportReady || m_clock.elapsed() < m_graceEnds.value_or(0ms))
         return;
     const auto quiet = timeSinceLastData();
-    if (quiet >= silentConnectionTimeout) {
+    if (m_contact.state == ContactState::Connected && runsNoReader()) {
+        if (quiet >= silentConnectionTimeout)
+            logInAgain();
+    } else if (quiet >= silentConnectionTimeout) {
         markConnectionLost(missingProbeResult());
         m_transport->close();
+        if (!m_hasHadReader) // if the next login succeeds too, the machine itself is not down
+            m_probeError = stuckLoginError();
     } else if (quiet >= silentAfter && m_contact.state == ContactState::Connected) {
         setContact(ContactState::Silent, lastContactTime(), missingProbeResult());
     }
 }
 
+// A new login shows that the machine is still up, and picks up a repaired account.
+void Connection::logInAgain()
+{
+    m_isTransportReady = false;
+    emit ended();
+    m_transport->close();
+    m_nextRetryAt = m_clock.elapsed();
+}
+
 void Connection::handleTransportState(TransportState state)
 {
+    const bool isRepeatedLogin = m_contact.state == ContactState::Connected && runsNoReader();
     switch (state) {
     case TransportState::Connecting:
         // A lost machine stays Lost until it is back; reconnection attempts are not reported.
-        if (m_contact.state != ContactState::Lost)
+        if (m_contact.state != ContactState::Lost && !isRepeatedLogin)
             setContact(ContactState::Connecting, m_clock.now(), {});
         return;
     case TransportState::NeedsAnswer:
-        setContact(ContactState::NeedsAnswer, m_clock.now(), {});
+        if (!isRepeatedLogin)
+            setContact(ContactState::NeedsAnswer, m_clock.now(), {});
         return;
     case TransportState::Ready:
         becomeReady();
@@ -147,6 +174,7 @@ void Connection::handleTransportState(TransportState state)
         return;
     case TransportState::Refused:
         m_nextRetryAt.reset();
+        m_probeError.reset();
         if (std::exchange(m_isTransportReady, false))
             emit ended();
         setContact(ContactState::Refused, m_clock.now(), m_transport->lastError());
@@ -159,15 +187,18 @@ void Connection::handleTransportState(TransportState state)
 void Connection::becomeReady()
 {
     m_isTransportReady = true;
+    m_hasHadReader = false;
     m_nextRetryAt.reset();
     onDataReceived();
-    setContact(ContactState::Connected, m_lastByte, {});
+    const bool wasConnected = m_contact.state == ContactState::Connected;
+    setContact(ContactState::Connected, wasConnected ? m_contact.since : m_lastByte, m_probeError);
     emit ready();
 }
 
 void Connection::markConnectionLost(const std::optional<Error> &error)
 {
     m_nextRetryAt = m_clock.elapsed() + reconnectBackoff(m_failures++);
+    m_probeError.reset();
     const bool wasUp = std::exchange(m_isTransportReady, false);
     setContact(ContactState::Lost, lastContactTime(), error);
     if (wasUp)

@@ -30,6 +30,10 @@ public:
     void reconnect();
     void tick(); // call every 250 ms; checks for silence and due retries
     void setProbeError(const std::optional<Error> &error); // connected, but probes cannot run
+    void noteReaderStart() { m_hasHadReader = true; }
+    // The machine accepts the login, but no reader starts. Nothing answers pings then, so it stays
+    // Connected, with the error, for as long as it accepts new logins.
+    bool runsNoReader() const { return m_probeError && !m_hasHadReader; }
 
 signals:
     void contactChanged(const Core::Contact &contact);
@@ -44,6 +48,7 @@ private:
     void setContact(ContactState state, std::optional<QDateTime> since, std::optional<Error> error);
     void allowForStall();
     void checkForSilence();
+    void logInAgain();
     std::optional<QDateTime> lastContactTime() const;
 
     const NodeName m_machine;
@@ -57,6 +62,8 @@ private:
     std::optional<std::chrono::milliseconds> m_graceEnds;
     std::optional<std::chrono::milliseconds> m_nextRetryAt; // unset if no retry is scheduled
     int m_failures = 0; // consecutive failures, which determine the retry delay
+    std::optional<Error> m_probeError; // lasts across logins, until probes run or a login fails
     bool m_isTransportReady = false;
+    bool m_hasHadReader = false; // since the last login
 };
 } // namespace Core

@@ -106,8 +106,10 @@ void MachineProbes::isolateSlowProbe()
             return schedule->pendingProbeIds().contains(moved);
         }))
         return;
-    if (!m_isolatedProbe.id.isEmpty())
+    if (!m_isolatedProbe.id.isEmpty()) {
         m_schedules.pop_back();
+        reportError();
+    }
     m_isolatedProbe = m_slowProbe;
     m_movedProbe = moved;
     if (!m_isolatedProbe.id.isEmpty())
@@ -125,6 +127,7 @@ void MachineProbes::end()
     m_slowdown = 1;
     m_answered.clear();
     m_facts.reset();
+    m_discoveryError.reset();
     m_detectedProviders.clear();
     m_transport = nullptr;
 }
@@ -136,18 +139,33 @@ void MachineProbes::takeDiscovery(const Probe &probe, const ProbeResult &result)
         facts = tl::unexpected(*result.error);
     else if (timedOut(result.exitCode))
         facts = tl::unexpected(probeTimeoutError(probe));
-    if (facts)
+    if (facts) {
         applyMachineFacts(*facts);
-    else if (!m_facts)
-        emit errorChanged(facts.error());
+    } else if (!m_facts) {
+        m_discoveryError = facts.error();
+        reportError();
+    }
+}
+
+// A channel that works does not end the error of another one, and only a discovery proves that
+// probes can run.
+void MachineProbes::reportError()
+{
+    std::optional<Error> error = m_discoveryError;
+    for (const auto &schedule : m_schedules) {
+        if (schedule->error())
+            error = schedule->error();
+    }
+    if (error || m_facts)
+        emit errorChanged(error);
 }
 
 void MachineProbes::applyMachineFacts(const MachineFacts &facts)
 {
-    if (!m_facts)
-        emit errorChanged(std::nullopt);
     const bool changed = m_facts != facts;
     m_facts = facts;
+    m_discoveryError.reset();
+    reportError();
     QStringList ids;
     m_detectedProviders.clear();
     for (const auto &provider : m_setup.providers) {
@@ -182,7 +200,8 @@ void MachineProbes::addSchedule(ProbeChannel channel, const QList<Probe> &probes
         ProbeStreamSetup{m_setup.context.name, channel, builtInList, m_marker, m_setup.sudo},
         *m_transport, m_clock);
     connect(schedule.get(), &ProbeSchedule::answered, this, &MachineProbes::handleProbeResult);
-    connect(schedule.get(), &ProbeSchedule::errorChanged, this, &MachineProbes::errorChanged);
+    connect(schedule.get(), &ProbeSchedule::errorChanged, this, &MachineProbes::reportError);
+    connect(schedule.get(), &ProbeSchedule::started, this, &MachineProbes::readerStarted);
     connect(schedule.get(), &ProbeSchedule::echoed, this, [this](std::chrono::microseconds time) {
         m_path.roundTrip = smoothedRoundTrip(m_path.roundTrip, time);
     });

@@ -46,6 +46,7 @@ public:
     PathState path() const { return m_path; } // lastByte is not set
 
 signals:
+    void readerStarted();
     void found(const QStringList &providers); // provider IDs; emitted even if they are unchanged
     // A Timeout error means that the probe is late. Its result may still arrive.
     void answered(const Core::Probe &probe, const Core::ProbeResult &result, bool same);
@@ -53,6 +54,7 @@ signals:
 
 private:
     void addSchedule(ProbeChannel channel, const QList<Probe> &probes);
+    void reportError();
     void trackSlowProbe(const Probe &probe, const ProbeResult &result);
     void isolateSlowProbe();
     void takeDiscovery(const Probe &probe, const ProbeResult &result);
@@ -71,6 +73,7 @@ private:
     const QByteArray m_nonce; // for the discovery script
     Transport *m_transport = nullptr;
     std::optional<MachineFacts> m_facts; // discovered on the current connection
+    std::optional<Error> m_discoveryError; // set only while there are no facts
     QSet<const Provider *> m_detectedProviders; // the providers that match m_facts
     QHash<ProbeId, const Provider *> m_providers; // the owner of each probe
     std::vector<std::unique_ptr<ProbeSchedule>> m_schedules;

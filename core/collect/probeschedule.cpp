@@ -62,8 +62,9 @@ void ProbeSchedule::startStream()
     ProbeStream *stream = m_stream.get();
     connect(stream, &ProbeStream::echoed, this, &ProbeSchedule::echoed);
     connect(stream, &ProbeStream::started, this, [this] {
-        if (std::exchange(m_hasReportedError, false))
-            emit errorChanged(std::nullopt);
+        emit started();
+        if (std::exchange(m_error, std::nullopt))
+            emit errorChanged();
         tick();
     });
     // A replaced stream ends later, and its end must not affect its successor.
@@ -71,9 +72,9 @@ void ProbeSchedule::startStream()
         if (stream != m_stream.get())
             return;
         m_isUnusable = true;
-        m_hasReportedError = true;
+        m_error = error;
         abandonRepoll();
-        emit errorChanged(error);
+        emit errorChanged();
     });
     connect(stream, &ProbeStream::closed, this, [this, stream] {
         if (stream != m_stream.get())

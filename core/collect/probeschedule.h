@@ -50,6 +50,7 @@ public:
         m_ignoreTraces = always;
     } // runs probes even if their traces are unchanged
     ReaderKind reader() const { return m_stream->reader(); }
+    const std::optional<Error> &error() const { return m_error; } // why the channel is unusable
     void slowDown(int factor); // multiplies the periods; 1 restores them
     void ping();
     bool requestEcho() { return m_stream->requestEcho(); }
@@ -60,7 +61,8 @@ signals:
     void answered(const Core::Probe &probe, const Core::ProbeResult &result, bool same);
     void echoed(std::chrono::microseconds roundTrip);
     // Reports that the channel is unusable or, with nullopt, that it works again.
-    void errorChanged(const std::optional<Core::Error> &error);
+    void started(); // a reader runs on the machine
+    void errorChanged();
 
 private:
     std::unique_ptr<ProbeStream> newStream(Claim claim);
@@ -104,7 +106,7 @@ private:
     bool m_skipNextPause = false; // the next batch of probes skips the pause
     bool m_ignoreTraces = false;
     bool m_isUnusable = false; // probes can no longer run
-    bool m_hasReportedError = false;
+    std::optional<Error> m_error;
     bool m_noFreeSlot = false; // the machine has no free slot for extra channels
 };
 } // namespace Core

@@ -21,12 +21,20 @@ n='
 )";
 
 // busybox needed -t before the seconds until 1.30, and supports -k since; coreutils since 8.5.
-constexpr auto findTimeout = R"(exec 2>/dev/null
+constexpr auto findTimeout = R"(
 if timeout -k 1 9 true; then T='timeout -k 1'
 elif timeout 9 true; then T=timeout
 elif timeout -t 9 true; then T='timeout -t'
-else T=; fi
+else T=; fi 2>/dev/null
 )";
+
+// After `exec` there is no way back, so the reader first runs without input, which makes it say
+// hello and exit. The trial must end before ProbeStream gives up on the hello.
+constexpr auto startPerlReader = R"sh(case $(${T:+$T 8} perl -e "$P" $N $m $B "$@" </dev/null 2>&1) in
+*"$N 1 ok"*) exec perl -e "$P" $N $m $B "$@";;
+esac
+exec 2>/dev/null
+)sh";
 
 // A read-only login lists in $BINOME_PROBES the probes that are installed to run as root.
 constexpr auto installedProbes = R"(V='case ,$BINOME_PROBES, in *,$probe,*)
@@ -74,17 +82,14 @@ bool mayBufferResults(ProbeChannel kind)
 // would take three times as much of the limited command line.
 Command channelCommand(const ChannelScript &channel, bool sudo)
 {
-    QByteArray script = QByteArray(prologue) + installedProbes + "N=" + channel.nonce
-        + " m=" + channel.marker + " P=$1\nset --";
+    QByteArray script = QByteArray(prologue) + installedProbes + "N=" + channel.nonce + " m="
+        + channel.marker + " B=" + (mayBufferResults(channel.kind) ? '1' : '0') + " P=$1\nset --";
     QStringList programs{nodeReaderProgram()};
     for (const Probe &probe : channel.probes) {
         programs << scriptOf(probe);
         script += probeScriptArguments(probe, programs.size());
     }
-    script
-        += "\nif perl -e 'use strict; use warnings' 2>/dev/null; then exec perl -e \"$P\" $N $m ";
-    script += mayBufferResults(channel.kind) ? '1' : '0';
-    script += QByteArray(" \"$@\"; fi\n") + findTimeout
+    script += QByteArray(findTimeout) + startPerlReader
         + nodeScript(QStringLiteral("reader.sh")).toUtf8();
     Command command = shellCommand(script, sudo);
     command.arguments << QStringLiteral("sh") << programs;

@@ -9,7 +9,8 @@
 namespace Core
 {
 // One long-lived channel. Protocol, all in ASCII lines:
-//   machine: NONCE 1 ok|shell|none      once; `shell`: no Perl; `none`: no usable `timeout` either
+//   machine: NONCE 1 ok|shell|none      once; `shell`: the Perl reader does not start; `none`:
+//                                       no usable `timeout` either
 //   console: INDEX INDEX ...            a line of due probes; "!" among them asks for an echo
 //   machine: !                          the echo, at once
 //   machine: INDEX STATUS CENTISECONDS OUT ERR, OUT + ERR bytes, newline

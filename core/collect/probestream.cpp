@@ -251,11 +251,16 @@ void ProbeStream::fail(const Error &error)
 Error ProbeStream::exitError(int status) const
 {
     const QString stderrText = QString::fromUtf8(redacted(m_errorTail)).trimmed();
-    if (!hasReceivedHello() && status != 0)
-        return {ErrorKind::CommandFailed,
-                Message::tr("Cannot query the machine: %1", {stderrText.section(u'\n', -1)}),
+    if (hasReceivedHello())
+        return {ErrorKind::Unreachable, Message::tr("The channel to the machine was closed"),
                 stderrText};
-    return {ErrorKind::Unreachable, Message::tr("The channel to the machine was closed"),
+    if (stderrText.isEmpty())
+        return {ErrorKind::CommandFailed,
+                Message::tr("The login shell exited with status %1 instead of running the probes",
+                            {QString::number(status)}),
+                {}};
+    return {ErrorKind::CommandFailed,
+            Message::tr("Cannot query the machine: %1", {stderrText.section(u'\n', -1)}),
             stderrText};
 }
 

@@ -53,7 +53,7 @@ QString delayKeyOf(const IncidentCondition &condition)
 
 bool isAnnouncedWithoutCluster(const QString &problem)
 {
-    static const QStringList families{u"drbd"_s, u"job"_s, u"pool"_s, u"repair"_s};
+    static const QStringList families{u"drbd"_s, u"job"_s, u"machine"_s, u"pool"_s, u"repair"_s};
     return families.contains(problem.section(u'.', 0, 0));
 }
 

@@ -16,6 +16,11 @@ Expected<SmartStatus> parseDiskHealth(QByteArrayView text)
             const QByteArrayView disk = cursor.word();
             cursor.skipBlanks();
             const QString name = QString::fromUtf8(cursor.word());
+            if (name == u"array") {
+                lines.limit(status.arrays.size());
+                status.arrays << QString::fromUtf8(disk);
+                continue;
+            }
             const auto state = stateFromName<SmartState>(name);
             if (word(state) != name)
                 throw cursor.failure(Message::tr("the SMART status of a disk"));

@@ -63,4 +63,14 @@ Expected<HostSettings> parseHostSettings(QByteArrayView text)
         throw lines.failure(1, Message::tr("the last line of the host checks"));
     });
 }
+
+QStringList failedHostTools(QByteArrayView text)
+{
+    QStringList tools;
+    for (const QByteArray &line : text.toByteArray().split('\n')) {
+        if (line.startsWith("failed "))
+            tools << QString::fromUtf8(line).section(u' ', 1, 1);
+    }
+    return tools;
+}
 } // namespace Core

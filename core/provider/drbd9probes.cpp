@@ -31,7 +31,7 @@ Expected<DrbdStatus> readStatus(QByteArrayView text)
 // No facts if the module is missing or is another release; /proc/drbd already shows that.
 QList<Fact> statusFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const bool hasOutcome = result.error || !result.output.trimmed().isEmpty();
+    const bool hasOutcome = failure || !result.output.trimmed().isEmpty();
     return hasOutcome ? parseFacts<readStatus>(result, failure) : QList<Fact>();
 }
 } // namespace

@@ -15,6 +15,21 @@ namespace Core
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
+namespace
+{
+// If a tool fails, the results of the other checks are kept beside the error.
+QList<Fact> hostSettingsFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    Observed<HostSettings> settings = parseObserved(result, failure, parseHostSettings);
+    const QString tools = failedHostTools(result.output).join(u", "_s);
+    if (settings.value && !tools.isEmpty())
+        settings.error = Error{ErrorKind::CommandFailed,
+                               Message::tr("Cannot run %1 on %2", {tools, result.machine.text()}),
+                               {}};
+    return {settings};
+}
+} // namespace
+
 QByteArray hostSettingsScript(const QString &root)
 {
     return "root=" + quoted(root) + '\n' + nodeScript(u"disk-users.sh"_s).toUtf8()
@@ -31,11 +46,12 @@ QList<Probe> hostProbes(const MachineContext &context)
     probe.timeout = 15s;
     probe.channel = ProbeChannel::Heavy;
     probe.setting = true;
-    probe.facts = parseFacts<parseHostSettings>;
+    probe.facts = hostSettingsFacts;
     Probe smart = probe;
     smart.id = ProbeId(u"disk-health"_s);
     smart.source = u"smartctl -H"_s;
-    smart.script = "d=" + quotedRootPath(context, u"/sys/block"_s) + '\n'
+    smart.script = "d=" + quotedRootPath(context, u"/sys/block"_s)
+        + " h=" + quotedRootPath(context, u"/sys/class/scsi_host"_s) + '\n'
         + nodeScript(u"disk-health.sh"_s).toUtf8();
     smart.period = 30min; // the same as smartd
     smart.timeout = 28s; // the script gives a disk 20 s

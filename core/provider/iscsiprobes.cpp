@@ -14,9 +14,10 @@ namespace
 {
 constexpr int noSessions = 21; // ISCSI_ERR_NO_OBJS_FOUND of open-iscsi
 
-// Both print the same tree; tgt-admin is a Perl script that some packages leave out.
-constexpr auto targetsScript = "if command -v tgt-admin >/dev/null; then tgt-admin -s; "
-                               "else tgtadm --lld iscsi --mode target --op show; fi";
+// Both print the same tree; tgt-admin is a Perl script that some packages leave out, so tgtadm has
+// the last word on a failure or an empty list.
+constexpr auto targetsScript = "tgt-admin -s 2>/dev/null | grep '' || "
+                               "exec tgtadm --lld iscsi --mode target --op show";
 
 QList<Fact> sessionsFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {

@@ -34,7 +34,8 @@ exec cat -- "$@"
     return probe;
 }
 
-// df hangs on a dead network mount, so those are only listed.
+// df hangs on a dead network mount, so those are only listed. Its exit status also reports a
+// single mount that it may not read.
 Probe fileSystemsProbe(const MachineContext &context)
 {
     Probe probe;
@@ -46,8 +47,8 @@ Probe fileSystemsProbe(const MachineContext &context)
   printf '%s\n' "$device $type - - - - $point";;
  esac
 done <"$m"
-df -P -T -k -l 2>/dev/null
-:
+rows=$(df -P -T -k -l)
+[ -n "$rows" ] && printf '%s\n' "$rows"
 )";
     probe.period = 60s;
     probe.timeout = 15s;

@@ -8,6 +8,7 @@
 #include "core/collect/snapshotstore.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/hostfindings.h"
 #include "core/parse/nodeconfiguration.h"
 
 #include <QDir>
@@ -51,7 +52,7 @@ void recordNodeConfigurations(SnapshotStore &store, const Clock &clock, const QS
                           const SnapshotPtr &snapshot) mutable {
         for (const auto &node : reportsOfFact(*snapshot, &Machine::nodeConfiguration)) {
             const NodeName name = node.machine.name;
-            const HostSettings *host = freshFact(node.machine, node.machine.hostSettings);
+            const HostSettings *host = hostSettingsOf(node.machine);
             if (!host)
                 continue;
             const DailyRecord record{clock.now().toUTC().date(), asRecordFileName(host->machineId),

@@ -5,6 +5,7 @@
 #include "core/incidents/incidentjson.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/health/readerproblems.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/watch/alert.h"
@@ -86,7 +87,7 @@ void addContact(const ClusterSamples &samples, const Machine &machine, const Sna
         {"kind", machine.kind == MachineKind::Node ? u"node"_s : u"quorum-server"_s}};
     const ContactState contact = machine.contact.state;
     if (contact != ContactState::NeverTried && contact != ContactState::Connecting)
-        samples.set(machineReachable, labels, isMachineReachable(machine));
+        samples.set(machineReachable, labels, canBeQueried(machine));
     if (const QDateTime lastByte = store.path(machine.name).lastByte; lastByte.isValid())
         samples.set(machineObserved, labels, lastByte.toSecsSinceEpoch());
 }

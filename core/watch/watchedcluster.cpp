@@ -5,6 +5,7 @@
 #include "core/incidents/incidentexchange.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/health/jobs.h"
+#include "core/model/health/readerproblems.h"
 #include "core/setup/replace/newhostkey.h"
 #include "core/setup/setuphistory.h"
 #include "core/watch/clustermetrics.h"
@@ -150,7 +151,7 @@ QStringList WatchedCluster::unreachableMachines()
 {
     QStringList names;
     for (const Machine &machine : m_session.monitor().view().snapshot->machines) {
-        if (machine.contact.state != ContactState::Connected)
+        if (!canBeQueried(machine))
             names << machine.name.text();
     }
     return names;
@@ -161,7 +162,7 @@ void WatchedCluster::reportContacts()
     for (const Machine &machine : m_session.monitor().view().snapshot->machines) {
         const Contact &contact = machine.contact;
         Message state;
-        if (contact.state == ContactState::Connected)
+        if (canBeQueried(machine))
             state = Message::tr("connected");
         else if (contact.error && contact.state != ContactState::Silent)
             state = contact.error->what;

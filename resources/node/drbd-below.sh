@@ -20,6 +20,7 @@ walk "$1"
 [ "$2" = zfs ] || exit 0
 # zpool can block forever on a suspended pool.
 ! grep -Hs SUSPENDED "$BINOME_ROOT/proc/spl/kstat/zfs/${1%%/*}/state" >&2 || exit 1
-zpool list -vHP "${1%%/*}" | while read -r disk _; do
+members=$(zpool list -vHP "${1%%/*}") || exit
+printf '%s\n' "$members" | while read -r disk _; do
     case $disk in /*) walk "$disk" ;; esac
 done

@@ -11,17 +11,15 @@
 # Inputs: u l d
 read -r up rest <"$u" || exit
 echo "now $(date '+%s %z') $up"
-recent() {
- if [ -r "$l" ]; then tail -q -c 1048576 "$l.1" "$l" 2>/dev/null; else dmesg; fi | grep -E 'drbd|d-con' | tail -n 500
-}
+failed='drbd: dmesg failed'
+recent=$(if [ -r "$l" ]; then tail -q -c 1048576 "$l.1" "$l" 2>/dev/null; else dmesg || echo "$failed"; fi |
+ grep -E 'drbd|d-con' | tail -n 500)
 losses() { grep -c 'conn( Connected ->'; }
 journal=
 if command -v journalctl >/dev/null && grep -qsE 'cs:(StandAlone|WFConnection)' "$d"; then
  journal=$(timeout 8 journalctl -q -k -r -o short-iso 2>/dev/null | grep -E 'drbd|d-con' | head -n 500 | tac)
 fi
-if [ -n "$journal" ] && [ "$(printf '%s\n' "$journal" | losses)" -gt "$(recent | losses)" ]; then
- printf '%s\n' "$journal"
-else
- recent
+if [ -n "$journal" ] && [ "$(printf '%s\n' "$journal" | losses)" -gt "$(printf '%s\n' "$recent" | losses)" ]; then
+ recent=$journal
 fi
-:
+case $recent in *"$failed") exit 1 ;; ?*) printf '%s\n' "$recent" ;; esac

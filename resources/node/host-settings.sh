@@ -61,7 +61,8 @@ shadowedInterface() {
 }
 
 leasedAddresses() {
-  for word in $(ip -o -4 address show dynamic); do
+  leased=$(ip -o -4 address show dynamic) || echo "failed ip"
+  for word in $leased; do
     case $word in [0-9]*.*/*) ;; *) continue ;; esac
     { sed 's/#.*//' "$root/etc/corosync/corosync.conf"; corosync-cfgtool -s; drbdadm dump; } |
       grep -qwF "${word%/*}" && echo "leased-address ${word%/*}"
@@ -76,7 +77,7 @@ mayUpgrade() {
 }
 unattendedUpgrades() {
   [ -x "$root/usr/bin/unattended-upgrade" ] && systemctl --quiet is-enabled apt-daily-upgrade.timer || return
-  aptSettings=$(apt-config dump)
+  aptSettings=$(apt-config dump) || echo "failed apt-config"
   case $(aptValues APT::Periodic::Unattended-Upgrade)/$(aptValues APT::Periodic::Enable) in /* | 0/* | */0) return ;; esac
   case $(aptValues Unattended-Upgrade::Automatic-Reboot) in [Tt]rue | yes | on | 1) echo "unattended linux-image" ;; esac
   # Proxmox VE has its own cluster packages, which the default origins do not include.
@@ -116,15 +117,17 @@ replicatedDisks() {
   for drbd in "$root"/sys/block/drbd*; do [ ! -e "$drbd" ] || backingDisk "$drbd"; done
   # On a suspended pool, zpool can block in a way that no signal ends.
   if [ -e "$root/sys/module/zfs" ] && ! grep -qs SUSPENDED "$root"/proc/spl/kstat/zfs/*/state; then
-    for word in $(timeout 5 zpool list -vHPL); do
+    # Before 0.6.5, zpool refuses -P and -L with status 2, which no administrator can repair.
+    members=$(timeout 5 zpool list -vHPL) || [ $? = 2 ] || echo "failed zpool"
+    for word in $members; do
       case $word in /dev/*) addDisks "${word##*/}" ;; esac
     done
   fi
   [ -n "$disks" ] || return
   set --
   for disk in $disks; do set -- "$@" "$root/dev/$disk"; done
-  diskUsers "$root/proc" "$@" |
-    sed -En '/ (drbdmeta|mdadm|zpool|(lv|vg|pv)[a-z]+)\[/d; s|^writes .*(/dev/[^ ]+ )|open-disk \1|p'
+  { diskUsers "$root/proc" "$@" || echo "failed perl"; } |
+    sed -En '/^failed /p; / (drbdmeta|mdadm|zpool|(lv|vg|pv)[a-z]+)\[/d; s|^writes .*(/dev/[^ ]+ )|open-disk \1|p'
 }
 
 if command -v pacemakerd >/dev/null; then

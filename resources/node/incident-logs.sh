@@ -47,6 +47,9 @@ symptomatic() {
     END { for (i = 1; i <= total; i++) if (i in kept) print "!" kept[i] }' | tail -n 1000
 }
 if [ -z "$root" ] && command -v journalctl >/dev/null; then
+    # An unreadable journal is not an empty one. The files may have the same lines, and a read-only
+    # login is not meant to read either.
+    journalctl -q -n 0 >/dev/null || [ "$(id -u)" != 0 ] || [ -r /var/log/syslog ] || [ -r /var/log/messages ] || exit 1
     format=short-iso-precise
     journalctl -q -n 0 -o $format >/dev/null 2>&1 || format=short-iso
     journalctl -q -r -o $format "--since=-${minutes}min" "$@" | head -n 200000 | tac | relevant

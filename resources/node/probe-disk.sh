@@ -47,11 +47,16 @@ if [ -e "$disk" ] && [ -e "$block/size" ]; then
     grep -rlswF -f - "$root/etc/fstab" "$root/etc/crypttab" "$root/etc/drbd.conf" "$root/etc/drbd.d" \
       "$root/etc/libvirt/qemu" "$root/etc/binome/guests" "$root/etc/tgt" "$root"/etc/pve/nodes/*/*/*.conf
   } | used file
-  ! command -v pvs >/dev/null || pvs --noheadings -o pv_name | grep -wF "/dev/$name" | used lvm
+  if command -v pvs >/dev/null; then
+    members=$(pvs --noheadings -o pv_name) || echo "disk-use unchecked pvs"
+    echo "$members" | grep -wF "/dev/$name" | used lvm
+  fi
   if grep -qs SUSPENDED "$root"/proc/spl/kstat/zfs/*/state; then
     echo "disk-use unchecked zpool"
   elif command -v zpool >/dev/null; then
-    zpool status -LP | grep -owF "/dev/$name" | used zfs
+    # zpool also fails without its module, and has had -L and -P only since 0.6.5.
+    members=$(zpool status -LP || zpool status) || [ ! -e "$root/sys/module/zfs" ] || echo "disk-use unchecked zpool"
+    echo "$members" | grep -owE "(/dev/)?$name" | used zfs
   fi
   perl -MFcntl -e 'my ($path, $size) = ($ARGV[0], $ARGV[1] * 512);
     sysopen(my $disk, $path, O_RDONLY | O_EXCL) or do { print "disk-use busy\n"; exit };

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The probe reader for machines without Perl, such as some quorum servers. It starts nine processes
+# The probe reader for machines on which reader.pl does not start. It starts nine processes
 # per probe. core/collect/probescript.cpp sets the variables and arguments.
 #
 # stdout, the last 4 KiB of stderr and the exit status share one pipe in front of the size limit, so
@@ -12,8 +12,8 @@
 # Durations come from /proc/uptime, because `date` would be another process and busybox's has no
 # fractions. The 1 in "1${b#*.}" prevents 08 from being read as octal.
 #
-# `read -t` gives the loop the same console timeout as reader.pl. dash lacks it, but the distributions
-# that use dash always have Perl.
+# `read -t` gives the loop the same console timeout as reader.pl. dash lacks it, and ends only
+# when its channel closes.
 #
 # shellcheck disable=SC2086,SC2229 # $T, $w and $q are lists of words; the others are numbers
 # shellcheck disable=SC3045 # read -t is used only where it works

@@ -9,7 +9,8 @@ setting() {
   cat "$root/etc/default/sbd" "$root/etc/sysconfig/sbd" 2>/dev/null |
     sed -n "s/^[[:blank:]]*$1=\([^#]*\).*/\1/p" | tail -n 1 | tr -d "\"'"
 }
-pidof sbd >/dev/null || exit 0
+pidof sbd >/dev/null
+case $? in 0) ;; 1) exit 0 ;; *) exit 1 ;; esac
 echo running
 setting SBD_WATCHDOG_TIMEOUT | sed -n 's/^\([0-9][0-9]*\).*/watchdog \1/p'
 awk '/[{]/ { depth++ } /[}]/ { depth-- } depth == 2 && $1 == "sync_timeout:" { print "qdevice " int($2 / 1000) }' \

@@ -11,7 +11,6 @@ my $SHARED_SECONDS = 10;
 my $WORDS_PER_PROBE = 10;
 
 my (undef, undef, $nonce, undef, undef, @probes) = @ARGV;
-exit 0 unless @probes;    # the check that Perl is installed
 
 sub read_file {
     open my $file, '<', $_[0] or return;

@@ -5,7 +5,7 @@ binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster LONG tst
         tst_binomectl_journal tst_cancelledaction tst_collector tst_command tst_conffiles tst_corosyncscripts tst_discovery tst_drbdscripts
         tst_fencepath tst_fencepathlogins tst_freshsnapshot tst_guestorder tst_harequests tst_hungprobes tst_lostlease
         tst_machineprobes tst_migrationlog tst_networktimer tst_nodelog
-        tst_hostscript tst_probescripts tst_probestream tst_probetraces tst_pve3fencehandler tst_pvesetupscripts
+        tst_hardwareraid tst_hostscript tst_oldtools tst_unreadable tst_probescripts tst_probestream tst_probetraces tst_pve3fencehandler tst_pvesetupscripts
         tst_nodepaths tst_powerfailure tst_privatestores tst_pvehistoryscripts tst_pvetraces
         tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_safestate tst_setupfiles tst_splitbrainscripts
         tst_overlappingsteps tst_stopwatching tst_changenotifications tst_unseeneffect tst_unuseddisk tst_externalaccess

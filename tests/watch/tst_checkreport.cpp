@@ -64,6 +64,27 @@ private slots:
                  "0 \"Binome d_uo Other\" - none found\n"_s);
     }
 
+    void aMachineThatCannotBeQueriedIsNotReachable()
+    {
+        ClusterSnapshot snapshot = PvePair().snapshot();
+        snapshot.machines[witness].contact.error
+            = Error{ErrorKind::CommandFailed, message("no sudo"), {}};
+        const QString text = nagiosText(checkItems(snapshot, healthOf(snapshot)));
+        QVERIFY2(text.contains(u"[UNKNOWN] Machines: quorum (no sudo)\n"), qPrintable(text));
+        QVERIFY2(text.contains(u"machines_reachable=2;"), qPrintable(text));
+    }
+
+    void anUncheckedArrayIsNamedUntilItIsAccepted()
+    {
+        Health health = healthWith(VerdictState::Ok, VerdictState::Ok);
+        const auto other = [&health] { return checkItems(PvePair().snapshot(), health).last(); };
+        health.problems = {{.kind = ProblemKind::RaidUnchecked, .subject = u"pve1"_s}};
+        QCOMPARE(other().text, u"Hardware RAID not checked on pve1"_s);
+        QCOMPARE(other().state, CheckState::Ok);
+        health.problems.first().acceptance = Acceptance();
+        QCOMPARE(other().text, u"none found"_s);
+    }
+
     void aProblemWithoutAVerdictCountsUntilItIsAccepted()
     {
         Health health = healthWith(VerdictState::Ok, VerdictState::Ok);

@@ -58,6 +58,15 @@ private slots:
         QVERIFY(metricsOf(pair.snapshot()).contains("binome_quorum_server_vote{node=pve1} 0"));
     }
 
+    void aMachineThatCannotBeQueriedIsNotReachable()
+    {
+        ClusterSnapshot snapshot = PvePair().snapshot();
+        snapshot.machines[witness].contact.error
+            = Error{ErrorKind::CommandFailed, message("no sudo"), {}};
+        QVERIFY(metricsOf(snapshot).contains(
+            "binome_machine_reachable{machine=quorum,kind=quorum-server} 0"));
+    }
+
     void aReplicaHasAnAgeOnceItExists()
     {
         PvePair pair;

@@ -11,6 +11,7 @@
 #include "core/ctl/onecluster.h"
 #include "core/ctl/output/statusjson.h"
 #include "core/ctl/output/statustext.h"
+#include "core/model/health/readerproblems.h"
 
 #include <QCoreApplication>
 
@@ -53,7 +54,7 @@ ExitCode exitCodeOf(const ClusterView &view)
         return NotWell;
     if (std::any_of(machines.cbegin(), machines.cend(), isRefused))
         return NotAllowed;
-    if (!std::all_of(machines.cbegin(), machines.cend(), isConnected))
+    if (!std::all_of(machines.cbegin(), machines.cend(), canBeQueried))
         return CannotReach;
     const bool good = health.service.state == VerdictState::Ok
         && health.data.state == VerdictState::Ok && !wrong(health.nextFailure);

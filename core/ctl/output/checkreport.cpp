@@ -3,6 +3,7 @@
 #include "core/ctl/output/checkreport.h"
 
 #include "core/model/facts/membership.h"
+#include "core/model/health/readerproblems.h"
 
 #include <QRegularExpression>
 
@@ -70,12 +71,12 @@ QStringList guestMetrics(const ClusterSnapshot &snapshot)
     return {countMetric(u"guests_running"_s, count(GuestState::Running), guests.size())};
 }
 
-// An unreachable machine is unknown, not down.
+// A machine that is unreachable or cannot be queried is unknown, not down.
 CheckItem machinesItem(const ClusterSnapshot &snapshot)
 {
     QStringList problems;
     for (const Machine &machine : snapshot.machines) {
-        if (isMachineReachable(machine))
+        if (canBeQueried(machine))
             continue;
         const Message why
             = machine.contact.error ? machine.contact.error->what : Message::tr("unreachable");
@@ -97,13 +98,34 @@ bool belongsInOtherItem(const Problem &problem)
 {
     using enum ProblemKind;
     const bool isAboutContact = problem.kind == NodeSilent || problem.kind == NodeUnreachable
-        || problem.kind == ClusterUnreachable;
+        || problem.kind == ClusterUnreachable || problem.kind == MachineUnreadable;
     return problem.verdict == VerdictKind::None && !problem.isAdvice() && !problem.isPassing
         && !problem.acceptance && problem.explainedBy.isEmpty() && !isAboutContact;
 }
 
+bool isQueriedNode(const Machine &machine)
+{
+    return machine.kind == MachineKind::Node && canBeQueried(machine);
+}
+
+// Advice changes no state, but "none found" would be untrue where Binôme could not look.
+QStringList uncheckedParts(const Problems &problems)
+{
+    using enum ProblemKind;
+    static const QList<ProblemKind> kinds{MachineUnreadable, DiskUnchecked,       RaidUnchecked,
+                                          StorageUnchecked,  RedundancyUnchecked, BackupUnchecked,
+                                          JobsUnknown};
+    QStringList titles;
+    for (const Problem &problem : problems) {
+        if (problem.isAdvice() && !problem.acceptance && kinds.contains(problem.kind))
+            titles << rendered(problem.title);
+    }
+    return titles;
+}
+
 CheckItem otherProblemsItem(const ClusterSnapshot &snapshot, Problems problems)
 {
+    const QStringList unchecked = uncheckedParts(problems);
     problems.removeIf([](const Problem &problem) { return !belongsInOtherItem(problem); });
     CheckItem item{.key = u"other"_s,
                    .name = u"Other"_s,
@@ -119,6 +141,11 @@ CheckItem otherProblemsItem(const ClusterSnapshot &snapshot, Problems problems)
     } else if (reachableNodeCount(snapshot) == 0) {
         item.state = CheckState::Unknown;
         item.text = rendered(Message::tr("no node is reachable"));
+    } else if (std::ranges::none_of(snapshot.machines, isQueriedNode)) {
+        item.state = CheckState::Unknown;
+        item.text = rendered(Message::tr("no node can be queried"));
+    } else if (!unchecked.isEmpty()) {
+        item.text = unchecked.join(u", "_s);
     }
     return item;
 }

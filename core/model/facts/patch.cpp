@@ -4,6 +4,7 @@
 
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/links.h"
+#include "core/model/facts/missingdisks.h"
 #include "core/model/facts/pacemakerdependencies.h"
 
 #include <QHash>
@@ -87,6 +88,12 @@ struct FactApplier {
         if (fact.value && machine.corosyncLinkStats.value)
             fact.value = withAccumulatedLosses(*fact.value, *machine.corosyncLinkStats.value);
         replace(machine.corosyncLinkStats, fact);
+    }
+    void operator()(Observed<SmartStatus> fact) const
+    {
+        if (fact.value && machine.smart.value)
+            fact.value = withMissingDisks(*fact.value, *machine.smart.value);
+        replace(machine.smart, fact);
     }
     template <typename T> void operator()(const Observed<T> &fact) const
     {

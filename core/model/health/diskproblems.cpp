@@ -5,6 +5,7 @@
 #include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/missingdisks.h"
 #include "core/model/health/problem.h"
 
 #include <algorithm>
@@ -89,6 +90,53 @@ Problem uncheckedDisksAdvice(const Machine &node, const Message &reason)
             .evidence = {node.smart.evidence},
             .nextStep = Message::tr("Run “smartctl -H” on each disk of %1", {node.name.text()}),
             .node = node.name};
+}
+
+Problem missingDiskProblem(const Machine &node, const SmartDisk &disk)
+{
+    Problem problem = smartProblem(
+        node, disk, QT_TRANSLATE_NOOP("Core", "Disk %1 missing on %2"),
+        Message::tr("its RAID controller no longer lists it, so an array may be degraded"));
+    problem.kind = ProblemKind::DiskMissing;
+    problem.formerSubject.clear();
+    problem.nextStep = Message::tr("Check the array with the controller's tool or the BMC. If you "
+                                   "have replaced or removed the disk, accept this problem");
+    return problem;
+}
+
+std::optional<Problem> problemOfDisk(const Machine &node, const SmartDisk &disk)
+{
+    if (disk.state == SmartState::Failing)
+        return smartProblem(node, disk, QT_TRANSLATE_NOOP("Core", "Disk %1 failing on %2"),
+                            Message::tr("it has failed its SMART health check"));
+    if (disk.state == SmartState::Unresponsive)
+        return smartProblem(node, disk, QT_TRANSLATE_NOOP("Core", "Disk %1 unresponsive on %2"),
+                            Message::tr("its SMART health check timed out"));
+    if (disk.state == SmartState::Missing)
+        return missingDiskProblem(node, disk);
+    return std::nullopt;
+}
+
+Problem uncheckedArraysAdvice(const Machine &node, const SmartStatus &status)
+{
+    const bool readsDisks = std::ranges::any_of(status.disks, [](const SmartDisk &disk) {
+        return isBehindController(disk) && disk.state != SmartState::Unknown;
+    });
+    const QList<Argument> arrays{shortList(status.arrays)};
+    return {
+        .kind = ProblemKind::RaidUnchecked,
+        .subject = node.name.text(),
+        .consequence = readsDisks
+            ? Message::tr("the disks behind %1 are checked, but not the state of the array, so "
+                          "a degraded array may go unnoticed",
+                          arrays)
+            : Message::tr("neither the state of the array nor the disks behind %1 are "
+                          "checked, so a degraded array goes unnoticed",
+                          arrays),
+        .evidence = {node.smart.evidence},
+        .nextStep = Message::tr(
+            "Monitor the array with the controller's tool or the BMC, then accept this problem"),
+        .node = node.name};
 }
 } // namespace
 
@@ -183,18 +231,17 @@ Problems failingDiskProblems(const ClusterSnapshot &snapshot)
         const SmartStatus status = node.smart.value.value_or(SmartStatus());
         QStringList unread;
         for (const SmartDisk &disk : status.disks) {
-            if (disk.state == SmartState::Failing)
-                problems << smartProblem(node, disk,
-                                         QT_TRANSLATE_NOOP("Core", "Disk %1 failing on %2"),
-                                         Message::tr("it has failed its SMART health check"));
-            else if (disk.state == SmartState::Unresponsive)
-                problems << smartProblem(node, disk,
-                                         QT_TRANSLATE_NOOP("Core", "Disk %1 unresponsive on %2"),
-                                         Message::tr("its SMART health check timed out"));
-            else if (disk.state == SmartState::Unknown)
+            // A disk that a controller passes through is listed under both of its names.
+            const std::optional<Problem> problem = problemOfDisk(node, disk);
+            if (problem && !firstWith(problems, &Problem::id, problem->id()))
+                problems << *problem;
+            if (disk.state == SmartState::Unknown)
                 unread << disk.name;
         }
-        if (node.smart.error && node.smart.error->kind == ErrorKind::Timeout) {
+        if (!status.arrays.isEmpty())
+            problems << uncheckedArraysAdvice(node, status);
+        if (node.smart.error && node.smart.error->kind != ErrorKind::Unreachable
+            && node.smart.error->kind != ErrorKind::Cancelled) {
             problems << uncheckedDisksAdvice(node, node.smart.error->what);
         } else if (firstWith(status.disks, &SmartDisk::state, SmartState::NoTool)) {
             problems << uncheckedDisksAdvice(node, Message::tr("smartctl is not installed"));

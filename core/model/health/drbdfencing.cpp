@@ -8,6 +8,7 @@
 #include "core/model/facts/pacemakerdependencies.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/drbdpolicy.h"
+#include "core/model/health/hostfindings.h"
 
 #include <algorithm>
 
@@ -51,12 +52,12 @@ PeerFencing peerFencingOf(const ResourceName &volume, const ClusterSnapshot &sna
 bool prefersGuestNode(const ResourceName &volume, const ClusterSnapshot &snapshot)
 {
     const PacemakerConfig *cib = pacemakerConfigOf(snapshot);
-    const QString guest = volume.text();
+    const QString &guest = volume.text();
     if (!cib || cib->resources.value(guest).agent != u"VirtualDomain"
         || cib->resources.value(guest).needs != QStringList{u"drbd-%1-clone"_s.arg(guest)})
         return false;
     return std::ranges::all_of(nodesOf(snapshot), [&](const NodeName &node) {
-        const HostSettings *host = freshFact(snapshot, node, &Machine::hostSettings);
+        const HostSettings *host = hostSettingsOf(machineOf(snapshot, node));
         const DrbdStatus *drbd = freshFact(snapshot, node, &Machine::drbd);
         const DrbdConfig *files = freshFact(snapshot, node, &Machine::drbdConfig);
         const DrbdResourceConfig *resource = files ? resourceNamed(*files, volume) : nullptr;

@@ -19,6 +19,7 @@
 #include "core/model/health/problemfixes.h"
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/problemverdict.h"
+#include "core/model/health/readerproblems.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/replicaadvice.h"
 #include "core/model/health/resourcedependencies.h"
@@ -95,6 +96,7 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
         + failoverProblems(failures, predicted, m_guests)
         + nodeProblems(snapshot, m_guests, context.now) + m_otherProblems + context.remembered;
     keepUnconfirmedProblems(problems, context, snapshot);
+    addUnreadableProblems(problems, snapshot);
     addNetworkLosses(problems, m_guests, snapshot);
     kindOf(snapshot).addCauses(problems, m_guests, snapshot);
     countGuestsOfLostNodes(problems, m_guests, snapshot);

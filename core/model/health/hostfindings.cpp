@@ -119,11 +119,20 @@ QList<Finding> hostFindings(const HostsByNode &hosts)
     return findings + manualHostFaults(hosts);
 }
 
+const HostSettings *hostSettingsOf(const Machine &node)
+{
+    const Observed<HostSettings> &fact = node.hostSettings;
+    const bool isUsable = !fact.error || fact.error->kind == ErrorKind::CommandFailed;
+    return isMachineReachable(node) && fact.value && isUsable ? &*fact.value : nullptr;
+}
+
 Problems hostProblems(const ClusterSnapshot &snapshot)
 {
     HostsByNode hosts;
-    for (const NodeFact<HostSettings> &node : reportsOfFact(snapshot, &Machine::hostSettings))
-        hosts.insert(node.machine.name, node.reported);
+    for (const Machine &node : snapshot.machines) {
+        if (const HostSettings *settings = hostSettingsOf(node))
+            hosts.insert(node.name, *settings);
+    }
     Problems problems;
     for (const Finding &fault : hostFindings(hosts))
         problems << makeProblem(problemKindOf(fault.id), fault.about.text(), fault.text,

@@ -22,4 +22,7 @@ QList<Finding> hostFindings(const HostsByNode &hosts);
 Problems hostProblems(const ClusterSnapshot &snapshot);
 
 Finding leasedAddressFinding(const NodeName &node, const QString &address);
+
+// Like freshFact(), but also returns the settings if the tool of one check has failed.
+const HostSettings *hostSettingsOf(const Machine &node);
 } // namespace Core

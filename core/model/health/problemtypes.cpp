@@ -472,7 +472,7 @@ constexpr ProblemType types[] = {
      "health.noPerl",
      noVerdict,
      advice,
-     QT_TRANSLATE_NOOP("Core", "Perl missing on %1"),
+     QT_TRANSLATE_NOOP("Core", "Slow monitoring of %1"),
      {.inStatus = Severity::Warning}},
     {HandlerRace,
      "health.host.handlerRace",

@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/health/readerproblems.h"
 #include "core/model/health/replication.h"
 
 // The indicator state of one item. Unknown is not down: a machine is never critical just because it
@@ -78,8 +79,10 @@ VerdictState stateOf(const Machine &machine, const ClusterSnapshot &snapshot)
         return VerdictState::Warning; // intentional, but redundancy is still lost
     if (!isMachineReachable(machine))
         return isConfirmedOff(machine, snapshot) ? VerdictState::Bad : VerdictState::Unknown;
-    return machine.kind == MachineKind::QuorumServer ? quorumServerState(snapshot)
-                                                     : nodeState(machine, snapshot);
+    const VerdictState state = machine.kind == MachineKind::QuorumServer
+        ? quorumServerState(snapshot)
+        : nodeState(machine, snapshot);
+    return state == VerdictState::Ok && !canBeQueried(machine) ? VerdictState::Unknown : state;
 }
 
 VerdictState stateOf(const Link &link, const ClusterSnapshot &snapshot)

@@ -17,7 +17,7 @@ namespace
 {
 bool lacksGoodReading(ProblemKind kind, const QString &name, const Machine &node)
 {
-    if (kind == ProblemKind::DiskFailing)
+    if (kind == ProblemKind::DiskFailing || kind == ProblemKind::DiskMissing)
         return std::ranges::none_of(node.smart.value.value_or(SmartStatus()).disks,
                                     [&name](const SmartDisk &disk) {
                                         return disk.state == SmartState::Passed
@@ -67,11 +67,20 @@ std::optional<Problem> barredResourceProblem(const QString &name, const Problems
                    .guest = idFromGuestName(name),
                    .unmet = {RequirementKind::Placement}};
 }
+
+bool isAcceptedAsGone(const QString &id, const HealthContext &context)
+{
+    const Acceptance *decision = firstWith(context.acceptances, &Acceptance::problem, id);
+    return decision && isInForce(*decision, context.now);
+}
 } // namespace
 
 void keepUnconfirmedProblems(Problems &problems, const HealthContext &context,
                              const ClusterSnapshot &snapshot)
 {
+    problems.removeIf([&context](const Problem &problem) {
+        return problem.kind == ProblemKind::DiskMissing && isAcceptedAsGone(problem.id(), context);
+    });
     for (const QString &id : context.announced) {
         const ProblemKind kind = problemKindOf(id.section(u':', 0, 0));
         const QString subject = id.section(u':', 1);
@@ -83,10 +92,9 @@ void keepUnconfirmedProblems(Problems &problems, const HealthContext &context,
         Problem *listed = firstOf(problems, [&id](const Problem &problem) {
             return problem.hasId(id) || problemTopicOf(problem.id()) == problemTopicOf(id);
         });
-        const Acceptance *decision = firstWith(context.acceptances, &Acceptance::problem, id);
         if (listed && listed->formerSubject == subject) // a new id would be announced again
             std::swap(listed->subject, listed->formerSubject);
-        else if (!listed && !(decision && isInForce(*decision, context.now)))
+        else if (!listed && !isAcceptedAsGone(id, context))
             problems << *kept;
     }
 }

@@ -18,7 +18,7 @@ constexpr auto exportScript = R"sh(mkdir -p /var/lib/tgtd || exit
 [ -s "$2" ] || truncate -s 12M "$2" || exit
 grep -qs '^include .*/tgt/conf.d/' /etc/tgt/targets.conf ||
   printf '\ninclude %s\n' '/etc/tgt/conf.d/*.conf' >>/etc/tgt/targets.conf
-if command -v chkconfig >/dev/null; then name=tgtd; chkconfig tgtd on; else name=tgt; update-rc.d tgt enable; fi
+if chkconfig tgtd on 2>/dev/null; then name=tgtd; else name=tgt; update-rc.d tgt enable; fi
 tgtadm --mode target --op show >/dev/null 2>&1 || service $name start
 tgtadm --mode target --op show | grep -q ": $1\$" || tgt-admin --update "$1")sh";
 
