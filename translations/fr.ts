@@ -25203,6 +25203,53 @@ Cliquez pour vous connecter</translation>
     </message>
 </context>
 <context>
+    <name>Gui::BundleDialog</name>
+    <message>
+        <source>Diagnostic bundle</source>
+        <translation>Archive de diagnostic</translation>
+    </message>
+    <message>
+        <source>&amp;Anonymize names, addresses, logins and serial numbers</source>
+        <translation>&amp;Anonymiser les noms, adresses, identifiants et numéros de série</translation>
+    </message>
+    <message>
+        <source>Files in the bundle</source>
+        <translation>Fichiers de l’archive</translation>
+    </message>
+    <message>
+        <source>Content of the selected file</source>
+        <translation>Contenu du fichier sélectionné</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>&amp;Enregistrer…</translation>
+    </message>
+    <message>
+        <source>Preparing the bundle…</source>
+        <translation>Préparation de l’archive…</translation>
+    </message>
+    <message>
+        <source>This binary file contains the outputs of the evidence folder, and the name, address and connection state of each machine.</source>
+        <translation>Ce fichier binaire contient les sorties du dossier evidence, ainsi que le nom, l’adresse et l’état de connexion de chaque machine.</translation>
+    </message>
+    <message>
+        <source>Save the diagnostic bundle</source>
+        <translation>Enregistrer l’archive de diagnostic</translation>
+    </message>
+    <message>
+        <source>ZIP archives (*.zip)</source>
+        <translation>Archives ZIP (*.zip)</translation>
+    </message>
+    <message>
+        <source>Saved in %1.</source>
+        <translation>Enregistré dans %1.</translation>
+    </message>
+</context>
+<context>
     <name>Gui::CandidateBox</name>
     <message>
         <source>Nothing was discovered. Type the value.</source>
@@ -34041,53 +34088,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>suspended</source>
         <translation>suspendu</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::BundleDialog</name>
-    <message>
-        <source>Diagnostic bundle</source>
-        <translation>Archive de diagnostic</translation>
-    </message>
-    <message>
-        <source>&amp;Anonymize names, addresses, logins and serial numbers</source>
-        <translation>&amp;Anonymiser les noms, adresses, identifiants et numéros de série</translation>
-    </message>
-    <message>
-        <source>Files in the bundle</source>
-        <translation>Fichiers de l’archive</translation>
-    </message>
-    <message>
-        <source>Content of the selected file</source>
-        <translation>Contenu du fichier sélectionné</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Fermer</translation>
-    </message>
-    <message>
-        <source>&amp;Save…</source>
-        <translation>&amp;Enregistrer…</translation>
-    </message>
-    <message>
-        <source>Preparing the bundle…</source>
-        <translation>Préparation de l’archive…</translation>
-    </message>
-    <message>
-        <source>This binary file contains the outputs of the evidence folder, and the name, address and connection state of each machine.</source>
-        <translation>Ce fichier binaire contient les sorties du dossier evidence, ainsi que le nom, l’adresse et l’état de connexion de chaque machine.</translation>
-    </message>
-    <message>
-        <source>Save the diagnostic bundle</source>
-        <translation>Enregistrer l’archive de diagnostic</translation>
-    </message>
-    <message>
-        <source>ZIP archives (*.zip)</source>
-        <translation>Archives ZIP (*.zip)</translation>
-    </message>
-    <message>
-        <source>Saved in %1.</source>
-        <translation>Enregistré dans %1.</translation>
     </message>
 </context>
 </TS>

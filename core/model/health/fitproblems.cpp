@@ -8,6 +8,7 @@
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/uncheckedproblems.h"
 #include "core/model/health/verdicts.h"
+#include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/guestfit.h"
 #include "core/model/prediction/hardwarefit.h"
 
@@ -21,6 +22,11 @@ bool isUncheckedKind(ProblemKind kind)
 {
     using enum ProblemKind;
     return kind == FailoverUnknown || kind == SettingUnchecked || kind == RedundancyUnchecked;
+}
+
+Problems uncheckedOfCluster(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
+{
+    return uncheckedProblems(guests, snapshot) + kindOf(snapshot).checks(snapshot);
 }
 
 Problem uncheckedSettingProblem(const GuestView &guest, const Misfit &misfit, const NodeName &peer)
@@ -114,7 +120,7 @@ bool hasUncheckedSettings(const ClusterSnapshot &snapshot)
                 return true;
         }
     }
-    return std::ranges::any_of(uncheckedProblems(guests, snapshot), isSettingProblem);
+    return std::ranges::any_of(uncheckedOfCluster(guests, snapshot), isSettingProblem);
 }
 
 bool isSettingProblem(const Problem &problem)
@@ -159,7 +165,7 @@ Verdict failoverWithoutUncheckedSettings(const ClusterSnapshot &snapshot)
     const auto zeroAge = [](const EvidenceRef &) { return std::chrono::milliseconds(0); };
     const QList<GuestView> guests = guestsOf(snapshot);
     const Problems problems
-        = guestFitProblems(guests, snapshot) + uncheckedProblems(guests, snapshot);
+        = guestFitProblems(guests, snapshot) + uncheckedOfCluster(guests, snapshot);
     return healthOf(withSettingsAccepted(snapshot, problems), zeroAge).nextFailure;
 }
 } // namespace Core

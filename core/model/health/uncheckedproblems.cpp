@@ -3,9 +3,9 @@
 #include "core/model/health/uncheckedproblems.h"
 
 #include "core/base/shortlist.h"
-#include "core/model/facts/freshfacts.h"
 #include "core/model/prediction/storageservers.h"
 
+#include <QHash>
 #include <QSet>
 
 #include <algorithm>
@@ -23,26 +23,6 @@ Problem untilAccepted(Problem problem, const ClusterSnapshot &snapshot)
                                                                           : VerdictKind::Failover;
     return problem;
 }
-
-// A setting stays in force while no node can be asked about it.
-template <typename T>
-const Observed<T> *lastReadingOf(Observed<T> Machine::*fact, const ClusterSnapshot &snapshot)
-{
-    if (const std::vector<NodeFact<T>> fresh = reportsOfFact(snapshot, fact); !fresh.empty())
-        return &(fresh.front().machine.*fact);
-    for (const Machine &machine : snapshot.machines) {
-        if ((machine.*fact).value)
-            return &(machine.*fact);
-    }
-    return nullptr;
-}
-
-struct SettingUse {
-    QString text; // as it is written: "fencing=hardware"
-    QString place;
-    QStringList owners = {};
-    EvidenceRef evidence = {};
-};
 
 QString placeOfScope(const QString &scope)
 {
@@ -66,72 +46,26 @@ QSet<QString> storagesUnderHa(const QList<GuestView> &guests, const GuestStorage
     return storages;
 }
 
-// By the subject of their problem.
-QMap<QString, SettingUse> uncheckedSettingsOf(const QList<GuestView> &guests,
-                                              const ClusterSnapshot &snapshot)
+template <typename T>
+Problems settingProblemsOf(Observed<T> Machine::*fact, const ClusterSnapshot &snapshot)
 {
-    QMap<QString, SettingUse> uses;
-    const auto add = [&uses](const UncheckedSettings &settings, const EvidenceRef &evidence) {
-        for (const UncheckedSetting &setting : settings) {
-            const QString text
-                = setting.value.isEmpty() ? setting.key : setting.key + u'=' + setting.value;
-            SettingUse &use = uses[setting.scope + u'/' + text];
-            use.text = text;
-            use.place = placeOfScope(setting.scope);
-            use.evidence = evidence;
-            if (!setting.owner.isEmpty())
-                use.owners << setting.owner;
-        }
-    };
-    const auto addFrom = [&add, &snapshot](auto fact) {
-        if (const auto *reading = lastReadingOf(fact, snapshot); reading && reading->value)
-            add(reading->value->unchecked, reading->evidence);
-    };
-    addFrom(&Machine::configuration);
-    addFrom(&Machine::pacemakerConfig);
-    addFrom(&Machine::pveHa);
+    const Observed<T> *reading = lastReadingOf(fact, snapshot);
+    if (!reading || !reading->value)
+        return {};
+    return upstreamSettingProblems(reading->value->unchecked, reading->evidence, snapshot);
+}
+
+Problems storageSettingProblems(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
+{
     const Observed<GuestStorage> *files = lastReadingOf(&Machine::guestStorage, snapshot);
     if (!files || !files->value || files->value->unchecked.isEmpty())
-        return uses;
+        return {};
     UncheckedSettings relevant = files->value->unchecked;
     relevant.removeIf(
         [used = storagesUnderHa(guests, *files->value)](const UncheckedSetting &setting) {
             return setting.scope == u"storage" && !used.contains(setting.owner);
         });
-    add(relevant, files->evidence);
-    return uses;
-}
-
-Problems upstreamSettingProblems(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
-{
-    Problems problems;
-    const QMap<QString, SettingUse> uses = uncheckedSettingsOf(guests, snapshot);
-    for (auto use = uses.cbegin(); use != uses.cend(); ++use) {
-        problems << untilAccepted(
-            {.kind = ProblemKind::SettingUnchecked,
-             .subject = use.key(),
-             .name = use->text,
-             .consequence = Message::tr("Binôme cannot predict its effect on a failover"),
-             .evidence = {use->evidence},
-             .nextStep = Message::tr("Check it yourself, then accept this problem. Failover then "
-                                     "counts the setting as checked"),
-             .cause = use->owners.isEmpty()
-                 ? Message::tr("it is set in %1", {use->place})
-                 : Message::tr("it is set in %1, for %2", {use->place, shortList(use->owners)})},
-            snapshot);
-    }
-    return problems;
-}
-
-Problem ownRedundancyProblem(const QString &product, const QString &name, Message consequence,
-                             const EvidenceRef &evidence)
-{
-    return {.kind = ProblemKind::RedundancyUnchecked,
-            .subject = product.toLower() + u'/' + name,
-            .name = u"%1 (%2)"_s.arg(product, name),
-            .consequence = std::move(consequence),
-            .evidence = {evidence},
-            .nextStep = Message::tr("Check it with its own tools, then accept this problem")};
+    return upstreamSettingProblems(relevant, files->evidence, snapshot);
 }
 
 Problems replicatingStorageProblems(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
@@ -176,36 +110,55 @@ Problems multipathProblems(const ClusterSnapshot &snapshot)
              .evidence = evidence,
              .nextStep = Message::tr("Check it with its own tools, then accept this problem")}};
 }
-
-Problems databaseProblems(const ClusterSnapshot &snapshot)
-{
-    static const QStringList agents = u"pgsql pgsqlms mysql mariadb galera redis valkey db2 ag "
-                                      u"SAPHana SAPHanaController rabbitmq-server-ha"_s.split(u' ');
-    const Observed<PacemakerStatus> *status = lastReadingOf(&Machine::pacemaker, snapshot);
-    if (!status || !status->value)
-        return {};
-    QMap<QString, Problem> byClone;
-    for (const PacemakerResource &resource : status->value->resources) {
-        if (resource.topKind != PacemakerParent::PromotableClone)
-            continue;
-        if (const QString agent = resource.agent.section(u':', -1); agents.contains(agent))
-            byClone.insert(resource.top,
-                           ownRedundancyProblem(agent, resource.top,
-                                                Message::tr("the database replicates its own data, "
-                                                            "and Binôme does not read how far the "
-                                                            "copy is behind"),
-                                                status->evidence));
-    }
-    return byClone.values();
-}
 } // namespace
+
+Problems upstreamSettingProblems(const UncheckedSettings &settings, const EvidenceRef &evidence,
+                                 const ClusterSnapshot &snapshot)
+{
+    QMap<QString, Problem> bySubject;
+    QHash<QString, QStringList> owners;
+    for (const UncheckedSetting &setting : settings) {
+        const QString text
+            = setting.value.isEmpty() ? setting.key : setting.key + u'=' + setting.value;
+        const QString subject = setting.scope + u'/' + text;
+        const QString place = placeOfScope(setting.scope);
+        if (!setting.owner.isEmpty())
+            owners[subject] << setting.owner;
+        bySubject[subject] = untilAccepted(
+            {.kind = ProblemKind::SettingUnchecked,
+             .subject = subject,
+             .name = text,
+             .consequence = Message::tr("Binôme cannot predict its effect on a failover"),
+             .evidence = {evidence},
+             .nextStep = Message::tr("Check it yourself, then accept this problem. Failover then "
+                                     "counts the setting as checked"),
+             .cause = owners.contains(subject)
+                 ? Message::tr("it is set in %1, for %2", {place, shortList(owners[subject])})
+                 : Message::tr("it is set in %1", {place})},
+            snapshot);
+    }
+    return bySubject.values();
+}
+
+Problem ownRedundancyProblem(const QString &product, const QString &name, Message consequence,
+                             const EvidenceRef &evidence)
+{
+    return {.kind = ProblemKind::RedundancyUnchecked,
+            .subject = product.toLower() + u'/' + name,
+            .name = u"%1 (%2)"_s.arg(product, name),
+            .consequence = std::move(consequence),
+            .evidence = {evidence},
+            .nextStep = Message::tr("Check it with its own tools, then accept this problem")};
+}
 
 Problems uncheckedProblems(const QList<GuestView> &guests, const ClusterSnapshot &snapshot)
 {
+    Problems problems = replicatingStorageProblems(guests, snapshot) + multipathProblems(snapshot);
     // Without a guest under HA, there is no failover that a setting could change.
-    const bool hasHaGuest = std::ranges::any_of(guests, &GuestView::highlyAvailable);
-    return (hasHaGuest ? upstreamSettingProblems(guests, snapshot) : Problems())
-        + replicatingStorageProblems(guests, snapshot) + multipathProblems(snapshot)
-        + databaseProblems(snapshot);
+    if (std::ranges::any_of(guests, &GuestView::highlyAvailable))
+        problems << settingProblemsOf(&Machine::configuration, snapshot)
+                 << settingProblemsOf(&Machine::pacemakerConfig, snapshot)
+                 << storageSettingProblems(guests, snapshot);
+    return problems;
 }
 } // namespace Core

@@ -10,6 +10,7 @@
 #include "core/parse/pacemakersimulation.h"
 #include "core/stack/corosync/corosyncprobes.h"
 #include "core/stack/corosync/corosyncstack.h"
+#include "core/stack/pacemaker/databaseadvice.h"
 #include "core/stack/pacemaker/pacemakercauses.h"
 #include "core/stack/pacemaker/pacemakereffects.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
@@ -161,7 +162,8 @@ public:
     }
     Problems checks(const ClusterSnapshot &snapshot) const override
     {
-        return pacemakerChecks(snapshot) + CorosyncStack::checks(snapshot);
+        return pacemakerChecks(snapshot) + databaseAdvice(snapshot)
+            + CorosyncStack::checks(snapshot);
     }
     bool canRestoreNodes() const override { return true; }
     bool reliesOnBmcs(const ClusterSnapshot &snapshot) const override

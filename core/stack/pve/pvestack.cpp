@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/problem.h"
+#include "core/model/health/uncheckedproblems.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/proxmoxve.h"
@@ -43,6 +44,14 @@ constexpr int watchdogSeconds = 67; // measured on a Proxmox VE 9 pair
 
 // The mode changes logged by all nodes. Empty if a node has not been queried, since it may have
 // logged a later change.
+Problems haSettingProblems(const ClusterSnapshot &snapshot)
+{
+    const Observed<PveHaStatus> *ha = lastReadingOf(&Machine::pveHa, snapshot);
+    if (!ha || !ha->value || (ha->value->services.isEmpty() && ha->value->resources.isEmpty()))
+        return {};
+    return upstreamSettingProblems(ha->value->unchecked, ha->evidence, snapshot);
+}
+
 PveModeChanges modeChangesIn(const ClusterSnapshot &snapshot)
 {
     PveModeChanges turns;
@@ -362,7 +371,8 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
 Problems PveStack::checks(const ClusterSnapshot &snapshot) const
 {
     return haFaultProblems(snapshot) + haFailureProblems(snapshot) + leftoverStopProblems(snapshot)
-        + pausedFailbackProblems(snapshot) + CorosyncStack::checks(snapshot);
+        + pausedFailbackProblems(snapshot) + haSettingProblems(snapshot)
+        + CorosyncStack::checks(snapshot);
 }
 
 bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const
