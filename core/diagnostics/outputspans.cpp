@@ -73,6 +73,7 @@ constexpr SpanPattern spanPatterns[] = {
      R"re((?i)(?:\b(?:serial(?: number)?|wwn|SCSI SN)(?:="?|: *)|<serial>)\K[\w.-]+)re"},
     {SpanKind::Name, R"re(\b(?:ata|eui|naa|nvme|scsi|usb|wwn)[-.](?:[\w.-]*_)?\K\d{6,})re"},
     {SpanKind::Name, R"re(^(?:sd|hd|vd|nvme)\w+ [a-z-]+ \K[\w-]+(?=(?: \d+)?$))re"}, // disk-health
+    {SpanKind::Name, R"re(^[\w/]+:\w+,[\d,]+ [a-z-]+ \K[\w-]+(?=(?: \d+)?$))re"}, // behind RAID
     {SpanKind::Name, R"re(^\t\S+ +[\d.,]+[KMGT] +\d+ +\K\d{5,})re"}, // lsblk
 };
 
