@@ -19,11 +19,12 @@ void ImpactView::show(const QList<PlanText::ImpactRow> &rows, bool resources)
     const QString rule = QStringLiteral("border-bottom: 1px solid %1").arg(colors.border.name());
     QString html = QStringLiteral("<table width='100%' cellspacing='0' cellpadding='5' "
                                   "style='border-collapse: collapse'>");
-    html += QStringLiteral("<tr style='color: %1; font-size: 12px; font-weight: 600'>"
+    html += QStringLiteral("<tr style='color: %1; font-size: %5px; font-weight: 600'>"
                            "<td width='30%' style='%2'>%3</td>"
                            "<td colspan='2' style='%2'>%4</td></tr>")
                 .arg(colors.muted.name(), rule, resources ? tr("Resource") : tr("Guest"),
-                     tr("Impact"));
+                     tr("Impact"))
+                .arg(m_theme.font(TextSize::Small).pixelSize());
     for (const PlanText::ImpactRow &row : rows) {
         // Names come from the nodes, so they are escaped.
         html += QStringLiteral("<tr><td style='%1'>%2</td>"

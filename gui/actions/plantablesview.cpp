@@ -45,7 +45,9 @@ QString PlanTablesView::tableHtml(const Core::PlanTable &table) const
     const Tokens &colors = m_theme.colors();
     const QString cell = QStringLiteral("border-bottom: 1px solid %1").arg(colors.border.name());
     const QString heading = cell
-        + QStringLiteral("; color: %1; font-size: 12px; font-weight: 600").arg(colors.muted.name());
+        + QStringLiteral("; color: %1; font-size: %2px; font-weight: 600")
+              .arg(colors.muted.name())
+              .arg(m_theme.font(TextSize::Small).pixelSize());
     QString html = QStringLiteral("<p style='font-weight: 600; margin-bottom: 2px'>%1</p><table "
                                   "width='100%' cellspacing='0' cellpadding='5' "
                                   "style='border-collapse: collapse'>")

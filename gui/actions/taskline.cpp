@@ -57,12 +57,12 @@ QSize TaskLine::sizeHint() const
     else if (!m_content.detail.isEmpty())
         width += taskGap + 1
             + QFontMetrics(m_theme.font(TextSize::Small)).horizontalAdvance(m_content.detail);
-    return {width, taskLineHeight};
+    return {width, m_theme.scaled(taskLineHeight)};
 }
 
 QSize TaskLine::minimumSizeHint() const
 {
-    return {std::min(sizeHint().width(), 80), taskLineHeight};
+    return {std::min(sizeHint().width(), 80), m_theme.scaled(taskLineHeight)};
 }
 
 void TaskLine::paintEvent(QPaintEvent *)

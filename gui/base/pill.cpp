@@ -17,7 +17,7 @@ QSize pillSize(const Theme &theme, const QString &text)
 {
     const QFontMetrics metrics(theme.font(TextSize::Small, true));
     // Advances are rounded down, which would elide a text even at its own width.
-    return {metrics.horizontalAdvance(text) + 1 + 2 * pillPadding, pillHeight};
+    return {metrics.horizontalAdvance(text) + 1 + 2 * pillPadding, theme.scaled(pillHeight)};
 }
 
 void paintPill(QPainter &painter, const Theme &theme, const QRectF &rect, const QString &text,

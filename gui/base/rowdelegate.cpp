@@ -19,9 +19,10 @@ constexpr int threeLines = 54;
 constexpr int oneLine = twoLines / 2;
 
 // Draws as many whole lines as fit, and elides the last one.
-void drawWrapped(QPainter &painter, const QRect &room, Qt::Alignment alignment, const QString &text)
+void drawWrapped(QPainter &painter, const QRect &room, Qt::Alignment alignment, const QString &text,
+                 int lineStep)
 {
-    const int most = std::max(1, (room.height() + 2) / oneLine);
+    const int most = std::max(1, (room.height() + 2) / lineStep);
     QTextLayout layout(text, painter.font());
     QStringList lines;
     layout.beginLayout();
@@ -70,10 +71,10 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const auto alignment = Qt::Alignment(index.data(Qt::TextAlignmentRole).toInt());
     const QString text = index.data(Qt::DisplayRole).toString();
     const qsizetype second = text.indexOf(u'\n');
-    if (second >= 0 && room.height() >= twoLines) {
+    if (second >= 0 && room.height() >= m_theme.scaled(twoLines)) {
         drawTwoPartText(*painter, room, alignment, text.left(second), text.mid(second + 1));
-    } else if (room.height() >= twoLines && !fitsWidth(painter->font(), room, text))
-        drawWrapped(*painter, room, alignment, text);
+    } else if (room.height() >= m_theme.scaled(twoLines) && !fitsWidth(painter->font(), room, text))
+        drawWrapped(*painter, room, alignment, text, m_theme.scaled(oneLine));
     else
         drawTabular(*painter, room, alignment, text);
     if (option.state & QStyle::State_HasFocus && selected && hasKeyboardFocus(option.widget)) {
@@ -89,22 +90,23 @@ void RowDelegate::drawTwoPartText(QPainter &painter, const QRect &room, Qt::Alig
                                   const QString &first, const QString &second) const
 {
     const QFont small = m_theme.font(TextSize::Small);
-    const bool hasThreeLines = room.height() >= threeLines;
+    const bool hasThreeLines = room.height() >= m_theme.scaled(threeLines);
     const bool firstBroken = hasThreeLines && !fitsWidth(painter.font(), room, first);
     const bool secondBroken = hasThreeLines && !firstBroken && !fitsWidth(small, room, second);
     const int lines = firstBroken || secondBroken ? 3 : 2;
-    const QRect upper(room.left(), room.center().y() - lines * oneLine / 2, room.width(),
-                      firstBroken ? 2 * oneLine : oneLine);
+    const QRect upper(room.left(), room.center().y() - lines * m_theme.scaled(oneLine) / 2,
+                      room.width(),
+                      firstBroken ? 2 * m_theme.scaled(oneLine) : m_theme.scaled(oneLine));
     if (firstBroken)
-        drawWrapped(painter, upper, alignment, first);
+        drawWrapped(painter, upper, alignment, first, m_theme.scaled(oneLine));
     else
         drawTabular(painter, upper, alignment, first);
     painter.setPen(m_theme.colors().muted);
     painter.setFont(small);
     const QRect lower(room.left(), upper.bottom() + 1, room.width(),
-                      secondBroken ? 2 * oneLine : oneLine);
+                      secondBroken ? 2 * m_theme.scaled(oneLine) : m_theme.scaled(oneLine));
     if (secondBroken)
-        drawWrapped(painter, lower, alignment, second);
+        drawWrapped(painter, lower, alignment, second, m_theme.scaled(oneLine));
     else
         drawTabular(painter, lower, alignment, second);
 }
@@ -119,6 +121,6 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem &, const QModelIndex &ind
     const qreal text = std::max(tabularWidth(body, fullText.section(u'\n', 0, 0)),
                                 tabularWidth(small, fullText.section(u'\n', 1)));
     const int sign = index.data(SignRole).toBool() ? signWidth : 0;
-    return {int(text) + 1 + sign + 2 * margin, 26};
+    return {int(text) + 1 + sign + 2 * margin, m_theme.scaled(26)};
 }
 } // namespace Gui

@@ -6,8 +6,8 @@ namespace Gui
 {
 namespace
 {
-// @name is replaced by a colour from Tokens. Sizes are on a 4 px grid. QuietStyle sets
-// keyboardFocus.
+// @name is replaced by a colour from Tokens, or a font size. Sizes are on a 4 px grid. QuietStyle
+// sets keyboardFocus.
 constexpr const char *sheet = R"(
 QMenuBar { background: @panel; color: @text; border-bottom: 1px solid @border; padding: 2px 8px; }
 QMenuBar::item { padding: 4px 12px; background: transparent; border-radius: 4px; }
@@ -28,18 +28,23 @@ QFrame#panelCard { background: @panel; border: 1px solid @border; border-radius:
 QFrame#choiceCard { background: @panel; border: 1px solid @border; border-radius: 8px; padding: 1px; }
 QFrame#choiceCard[chosen="true"] { border: 2px solid @link; padding: 0; }
 QFrame#choiceCard QRadioButton { font-weight: 600; }
+QFrame#connectCard { background: @panel; border: 1px solid @link; border-radius: 8px; }
 QFrame#tile { background: @sunken; border-radius: 6px; }
 QFrame#whatIf { background: @linkFill; border: 2px dashed @link; border-radius: 8px; }
 QFrame#whatIf QLabel { background: transparent; }
 QGraphicsView#simulation { background: @linkFill; }
-QLabel[role="title"] { font-size: 16px; font-weight: 600; color: @text; }
-QLabel[role="muted"] { font-size: 12px; color: @muted; }
-QLabel[role="section"] { font-size: 12px; font-weight: 600; color: @muted; }
+QLabel[role="title"] { font-size: @title; font-weight: 600; color: @text; }
+QLabel[role="muted"] { font-size: @small; color: @muted; }
+QLabel[role="section"] { font-size: @small; font-weight: 600; color: @muted; }
 QToolButton[role="link"] { border: 1px solid transparent; color: @link; background: transparent; padding: 3px 7px; border-radius: 4px; }
 QToolButton[role="link"]:hover { background: @linkFill; }
 QToolButton[role="link"][keyboardFocus="true"] { border-color: @focus; }
 QToolButton[role="link"]:disabled { color: @muted; }
 QToolButton[role="link"]::menu-indicator { image: none; }
+QToolButton[role="heading"] { border: 1px solid transparent; color: @text; background: transparent; padding: 2px 4px;
+  border-radius: 4px; font-size: @title; font-weight: 600; }
+QToolButton[role="heading"]:hover { background: @linkFill; }
+QToolButton[role="heading"][keyboardFocus="true"] { border-color: @focus; }
 QToolButton[role="segment"] { border: 1px solid transparent; color: @muted; background: transparent; padding: 4px 8px;
   border-radius: 4px; }
 QToolButton[role="segment"]:hover { background: @linkFill; }
@@ -77,7 +82,7 @@ QRadioButton[keyboardFocus="true"]::indicator { border: 2px solid @focus; width:
 QRadioButton::indicator:checked { border: 5px solid @link; width: 6px; height: 6px; background: @panel; }
 QLabel#muted { color: @muted; }
 QLabel#errorText { color: @bad; }
-QLabel#changedMark { color: @link; font-size: 12px; font-weight: 600; }
+QLabel#changedMark { color: @link; font-size: @small; font-weight: 600; }
 QProgressBar { background: @sunken; border: none; border-radius: 4px; max-height: 8px; min-height: 8px; }
 QProgressBar::chunk { background: @link; border-radius: 4px; }
 QLabel#evidence { background: @sunken; border-radius: 6px; padding: 8px; }
@@ -89,7 +94,7 @@ QTextBrowser { border: 1px solid transparent; border-radius: 4px; }
 QAbstractItemView[keyboardFocus="true"], QTextBrowser[keyboardFocus="true"] { border: 1px solid @focus; }
 QHeaderView { background: @panel; border: none; }
 QHeaderView::section { background: @panel; color: @muted; border: none; border-bottom: 1px solid @border;
-  padding: 4px 8px; font-size: 12px; font-weight: 600; }
+  padding: 4px 8px; font-size: @small; font-weight: 600; }
 QGraphicsView { background: @panel; border: 1px solid transparent; border-radius: 4px; }
 QGraphicsView[keyboardFocus="true"] { border: 1px solid @focus; }
 QScrollBar:vertical { background: transparent; width: 10px; margin: 0; }
@@ -106,9 +111,12 @@ QByteArray hex(const QColor &color)
 }
 } // namespace
 
-QString styleSheet(const Tokens &t)
+QString styleSheet(const Theme &theme)
 {
+    const Tokens &t = theme.colors();
     QByteArray text(sheet);
+    text.replace("@small", QByteArray::number(theme.font(TextSize::Small).pixelSize()) + "px");
+    text.replace("@title", QByteArray::number(theme.font(TextSize::Title).pixelSize()) + "px");
     // Longer names first: "@link" is the beginning of "@linkFill".
     const std::pair<const char *, QColor> names[]
         = {{"@linkFill", t.linkFill}, {"@link", t.link},          {"@window", t.window},

@@ -6,6 +6,6 @@
 
 namespace Gui
 {
-// Builds the application's style sheet from the colours of a theme.
-QString styleSheet(const Tokens &tokens);
+// Builds the application's style sheet from the colours and font sizes of a theme.
+QString styleSheet(const Theme &theme);
 } // namespace Gui

@@ -11,6 +11,9 @@ namespace Gui
 // thread.
 bool systemIsDark();
 
+// The size of the interface font until the user enlarges it. The theme's fonts correspond to it.
+qreal standardFontPoints();
+
 // The system's terminal font, for command output. Main thread.
 QFont fixedFont();
 } // namespace Gui

@@ -20,6 +20,12 @@ bool systemIsDark()
     return atStart;
 }
 
+// The default of GNOME, which is the largest of the common desktops.
+qreal standardFontPoints()
+{
+    return 11;
+}
+
 QFont fixedFont()
 {
     return QFontDatabase::systemFont(QFontDatabase::FixedFont);

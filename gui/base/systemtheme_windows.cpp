@@ -17,6 +17,11 @@ bool systemIsDark()
     return personalize.value(QStringLiteral("AppsUseLightTheme"), 1).toInt() == 0;
 }
 
+qreal standardFontPoints()
+{
+    return 9;
+}
+
 // The default fixed font of Windows dates from 1985. A missing font is never requested, because Qt
 // would then scan all fonts for an alias.
 QFont fixedFont()

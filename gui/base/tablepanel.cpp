@@ -61,7 +61,7 @@ TablePanel::TablePanel(const Theme &theme, RowModel &model, Selection &selection
     horizontalHeader()->setSortIndicatorClearable(true);
     horizontalHeader()->setHighlightSections(false);
     verticalHeader()->hide();
-    verticalHeader()->setDefaultSectionSize(tableRowHeight);
+    verticalHeader()->setDefaultSectionSize(theme.scaled(tableRowHeight));
     connect(&selection, &Selection::changed, this, &TablePanel::followSelection);
     m_fitting.setSingleShot(true);
     connect(&m_fitting, &QTimer::timeout, this, &TablePanel::fitColumns);

@@ -9,11 +9,14 @@
 #include <QFontDatabase>
 #include <QPalette>
 
+#include <algorithm>
+
 namespace Gui
 {
 namespace
 {
 constexpr int pixels[] = {12, 13, 16};
+constexpr qreal largestTextScale = 1.5; // beyond it, the display scale serves better
 
 QFont makeInterfaceFont(int size, bool strong)
 {
@@ -52,22 +55,44 @@ QPalette paletteOf(const Tokens &t)
 }
 } // namespace
 
-Theme::Theme(QObject *parent, std::function<bool()> systemDark)
-    : QObject(parent), m_systemDark(std::move(systemDark)), m_dark(m_systemDark())
+qreal Theme::systemTextScale()
+{
+    return textScaleFor(QFontDatabase::systemFont(QFontDatabase::GeneralFont));
+}
+
+qreal Theme::textScaleFor(const QFont &systemFont)
+{
+    const qreal points = systemFont.pointSizeF() > 0 ? systemFont.pointSizeF()
+                                                     : systemFont.pixelSize() * 72 / 96.0;
+    return std::clamp(points / standardFontPoints(), 1.0, largestTextScale);
+}
+
+Theme::Theme(QObject *parent, std::function<bool()> systemDark, qreal textScale)
+    : QObject(parent), m_systemDark(std::move(systemDark)), m_dark(m_systemDark()),
+      m_textScale(textScale)
 {
     makeFonts();
+    if (textScale > 1)
+        m_unscaled = new Theme(this, m_systemDark, 1);
+}
+
+void Theme::setReduceMotion(bool reduce)
+{
+    m_reduceMotion = reduce;
+    if (m_unscaled)
+        m_unscaled->m_reduceMotion = reduce;
 }
 
 void Theme::makeFonts()
 {
     for (int size = 0; size < 3; ++size) {
-        m_fonts[size][0] = makeInterfaceFont(pixels[size], false);
-        m_fonts[size][1] = makeInterfaceFont(pixels[size], true);
+        m_fonts[size][0] = makeInterfaceFont(scaled(pixels[size]), false);
+        m_fonts[size][1] = makeInterfaceFont(scaled(pixels[size]), true);
     }
     m_fixed = QFont(QStringList{QStringLiteral("DejaVu Sans Mono"), QStringLiteral("Consolas"),
                                 QStringLiteral("monospace")});
     m_fixed.setStyleHint(QFont::TypeWriter);
-    m_fixed.setPixelSize(pixels[0]);
+    m_fixed.setPixelSize(scaled(pixels[0]));
 }
 
 void Theme::choose(ThemeChoice choice)
@@ -77,6 +102,8 @@ void Theme::choose(ThemeChoice choice)
     if (dark == m_dark)
         return;
     m_dark = dark;
+    if (m_unscaled)
+        m_unscaled->m_dark = dark;
     emit changed();
 }
 
@@ -116,7 +143,7 @@ void Theme::prepare(QApplication &application) const
 void Theme::applyTo(QApplication &application) const
 {
     // Setting a style sheet restyles every widget and freezes the window for tenths of a second.
-    const QString sheet = styleSheet(colors());
+    const QString sheet = styleSheet(*this);
     if (application.styleSheet() == sheet)
         return;
     // Removing the old sheet first is faster: replacing it restyles each widget once per ancestor.

@@ -33,7 +33,8 @@ bool hasProblemBetween(const Core::Lane &lane, const QDateTime &from, const QDat
 }
 } // namespace
 
-IncidentLanes::IncidentLanes(const Theme &theme, QWidget *parent) : QWidget(parent), m_theme(theme)
+IncidentLanes::IncidentLanes(const Theme &theme, QWidget *parent)
+    : QWidget(parent), m_theme(theme), m_step(theme.scaled(barStep))
 {
     connect(&theme, &Theme::changed, this, qOverload<>(&QWidget::update));
 }
@@ -66,7 +67,7 @@ void IncidentLanes::setIncident(const Core::IncidentRecord &incident,
     }
     setAccessibleName(tr("Outages"));
     setAccessibleDescription(outages.join(u'\n'));
-    setFixedHeight(int(m_bars.size() + 1) * barStep);
+    setFixedHeight(int(qreal(m_bars.size() + 1) * m_step));
     update();
 }
 
@@ -120,7 +121,7 @@ QRectF IncidentLanes::axis() const
         return std::min(width + 1, limit) + barGap;
     };
     return QRectF(rect()).adjusted(widest(&Bar::title, widestBarText), 0,
-                                   -widest(&Bar::duration, widestBarDuration), -barStep);
+                                   -widest(&Bar::duration, widestBarDuration), -m_step);
 }
 
 qreal IncidentLanes::xOf(const QDateTime &time, const QRectF &axis) const
@@ -137,12 +138,12 @@ void IncidentLanes::paintEvent(QPaintEvent *)
     const QRectF bars = axis();
     qreal top = 0;
     for (const Bar &bar : std::as_const(m_bars)) {
-        drawTabular(painter, {0, top, bars.left() - barGap, barStep},
+        drawTabular(painter, {0, top, bars.left() - barGap, m_step},
                     Qt::AlignLeft | Qt::AlignVCenter, bar.title);
-        drawTabular(painter, {bars.right() + barGap, top, width() - bars.right() - barGap, barStep},
+        drawTabular(painter, {bars.right() + barGap, top, width() - bars.right() - barGap, m_step},
                     Qt::AlignRight | Qt::AlignVCenter, bar.duration);
-        paintBar(painter, bar, {bars.left(), top + 3, bars.width(), barStep - 6});
-        top += barStep;
+        paintBar(painter, bar, {bars.left(), top + 3, bars.width(), m_step - 6});
+        top += m_step;
     }
     paintTimes(painter, bars);
 }
@@ -186,7 +187,7 @@ void IncidentLanes::paintTimes(QPainter &painter, const QRectF &axis) const
         const qreal left = std::max(
             axis.left(),
             std::min(xOf(time, axis) - timeLabelWidth / 2.0, axis.right() - timeLabelWidth));
-        drawTabular(painter, {left, axis.bottom(), timeLabelWidth, barStep},
+        drawTabular(painter, {left, axis.bottom(), timeLabelWidth, m_step},
                     alignment | Qt::AlignVCenter, text);
     }
 }

@@ -40,6 +40,7 @@ private:
     void paintTimes(QPainter &painter, const QRectF &axis) const;
 
     const Theme &m_theme;
+    const qreal m_step; // the height of a lane
     QList<Bar> m_bars;
     QDateTime m_from;
     QDateTime m_until;

@@ -41,7 +41,7 @@ void Badge::show(const QString &text, Tone tone)
 QSize Badge::sizeHint() const
 {
     const QFontMetrics metrics(m_theme.font(TextSize::Small, true));
-    return {metrics.horizontalAdvance(m_text) + 24, 24};
+    return {metrics.horizontalAdvance(m_text) + 24, m_theme.scaled(24)};
 }
 
 void Badge::paintEvent(QPaintEvent *)
@@ -89,7 +89,7 @@ QTableWidget *factTable(const Theme &theme, QWidget *parent)
     auto *table = new QTableWidget(0, 2, parent);
     table->horizontalHeader()->hide();
     table->verticalHeader()->hide();
-    table->verticalHeader()->setDefaultSectionSize(rowHeight);
+    table->verticalHeader()->setDefaultSectionSize(theme.scaled(rowHeight));
     table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
     table->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Stretch);
     table->setShowGrid(false);
@@ -231,7 +231,8 @@ void Inspector::fillTable()
             item->setData(ToneRole, int(fact.tone.value_or(Tone::Neutral)));
             item->setData(MutedRole, column == 0 && !graded);
             // A full-width row must not affect the width of the name column.
-            item->setData(Qt::SizeHintRole, wide ? QVariant(QSize(0, rowHeight)) : QVariant());
+            item->setData(Qt::SizeHintRole,
+                          wide ? QVariant(QSize(0, m_theme.scaled(rowHeight))) : QVariant());
             if (item->text() == texts[column])
                 continue;
             item->setText(texts[column]);
@@ -253,7 +254,8 @@ void Inspector::fitRowHeights()
         const Fact &fact = m_facts.facts[row];
         const qreal room
             = isFullWidthFact(fact) ? totalWidth - (fact.tone ? signSpace : 0) : narrow;
-        const int tall = estimatedTextHeight(tabularWidth(metrics, fact.value), room);
+        const int tall
+            = m_theme.scaled(estimatedTextHeight(tabularWidth(metrics, fact.value), room));
         m_table->setRowHeight(row, tall);
         height += tall;
     }

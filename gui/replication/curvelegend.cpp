@@ -34,7 +34,8 @@ public:
         const CurveLegend::Entry &entry = m_legend.entries()[index.row()];
         const Tokens &colors = m_theme.colors();
         const QRectF rect(option.rect);
-        const QRectF line(rect.left() + margin, rect.top(), rect.width() - 2 * margin, oneLine);
+        const QRectF line(rect.left() + margin, rect.top(), rect.width() - 2 * margin,
+                          m_theme.scaled(oneLine));
         const double middle = line.center().y();
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
@@ -52,7 +53,7 @@ public:
         drawTabular(*painter, line, Qt::AlignRight | Qt::AlignVCenter, value);
         painter->setPen(colors.muted);
         if (entry.shown)
-            drawTabular(*painter, line.translated(0, twoLines - oneLine),
+            drawTabular(*painter, line.translated(0, m_theme.scaled(twoLines - oneLine)),
                         Qt::AlignRight | Qt::AlignVCenter, entry.range);
         if (option.state & QStyle::State_HasFocus && hasKeyboardFocus(option.widget)) {
             painter->setPen(colors.focus);
@@ -67,7 +68,7 @@ private:
 };
 } // namespace
 
-CurveLegend::CurveLegend(const Theme &theme, QWidget *parent) : QListWidget(parent)
+CurveLegend::CurveLegend(const Theme &theme, QWidget *parent) : QListWidget(parent), m_theme(theme)
 {
     setItemDelegate(new EntryDelegate(theme, *this));
     setSelectionMode(NoSelection);
@@ -108,7 +109,7 @@ void CurveLegend::setEntries(const QList<Entry> &entries)
         addItem(QString());
     for (int i = 0; i < count(); ++i) {
         const Entry &entry = entries[i];
-        item(i)->setSizeHint({0, entry.range.isEmpty() ? oneLine : twoLines});
+        item(i)->setSizeHint({0, m_theme.scaled(entry.range.isEmpty() ? oneLine : twoLines)});
         item(i)->setToolTip(entry.curveStyle.name);
         item(i)->setData(Qt::AccessibleTextRole,
                          tr("%1: %2").arg(entry.curveStyle.name,

@@ -40,6 +40,7 @@ protected:
 private:
     void setEntries(const QList<Entry> &entries);
 
+    const Theme &m_theme;
     QList<Entry> m_entries;
 };
 } // namespace Gui

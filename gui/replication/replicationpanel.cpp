@@ -65,7 +65,7 @@ ReplicationPanel::ReplicationPanel(const Theme &theme, Selection &selection, QWi
       m_pages(new QStackedWidget(this)), m_title(textLabel({}, "title")), m_figures(textLabel()),
       m_note(textLabel({}, "muted"))
 {
-    table().verticalHeader()->setDefaultSectionSize(resourceRowHeight);
+    table().verticalHeader()->setDefaultSectionSize(theme.scaled(resourceRowHeight));
     table().setStretchColumn(DrbdModel::State);
     m_resources->setCompact(visibleResources);
     m_pools->setCompact(visibleResources);

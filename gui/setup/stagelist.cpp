@@ -27,7 +27,7 @@ public:
 
     QSize sizeHint(const QStyleOptionViewItem &, const QModelIndex &) const override
     {
-        return {0, stageRowHeight};
+        return {0, m_theme.scaled(stageRowHeight)};
     }
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -45,13 +45,13 @@ public:
         index.data(Qt::DecorationRole)
             .value<QIcon>()
             .paint(painter, room.left(), room.top() + 1, stageSignSize, stageSignSize);
-        QRect line = room.adjusted(stageSignSize + 8, 0, 0, -stageLineHeight);
+        QRect line = room.adjusted(stageSignSize + 8, 0, 0, -m_theme.scaled(stageLineHeight));
         const auto draw = [&](const QString &text, const QFont &font, const QColor &color) {
             painter->setFont(font);
             painter->setPen(color);
             painter->drawText(line, Qt::AlignVCenter,
                               QFontMetrics(font).elidedText(text, Qt::ElideRight, line.width()));
-            line.translate(0, stageLineHeight);
+            line.translate(0, m_theme.scaled(stageLineHeight));
         };
         const QString text = index.data().toString();
         draw(text.section(u'\n', 0, 0), m_theme.font(TextSize::Body, true), colors.text);

@@ -15,10 +15,10 @@ namespace Gui
 {
 namespace
 {
-constexpr qreal titleWidth = 72;
-constexpr qreal widestStep = 20;
-constexpr qreal narrowestStep = 14;
-constexpr qreal axisHeight = 20;
+constexpr int titleWidth = 72;
+constexpr int widestStep = 20;
+constexpr int narrowestStep = 14;
+constexpr int axisHeight = 20;
 constexpr qreal right = 8;
 constexpr std::chrono::seconds idleRepaintInterval{5}; // repaint interval while nothing changes
 
@@ -59,7 +59,8 @@ void Timeline::setRange(std::chrono::minutes range)
 
 QRectF Timeline::axis() const
 {
-    return {titleWidth + 16, 4, width() - titleWidth - 16 - right, height() - axisHeight - 4};
+    return QRectF(rect()).adjusted(m_theme.scaled(titleWidth) + 16, 4, -right,
+                                   -m_theme.scaled(axisHeight));
 }
 
 qreal Timeline::xOf(const QDateTime &time) const
@@ -100,7 +101,8 @@ QList<Lane> Timeline::visibleLanes() const
 
 qsizetype Timeline::visibleLaneCount() const
 {
-    const auto room = std::max<qsizetype>(1, qsizetype(axis().height() / narrowestStep));
+    const auto room
+        = std::max<qsizetype>(1, qsizetype(axis().height() / m_theme.scaled(narrowestStep)));
     return m_history ? std::min(m_history->lanes().size(), room) : 0;
 }
 
@@ -108,7 +110,7 @@ qreal Timeline::laneStep() const
 {
     const qreal lanes = qreal(visibleLaneCount());
     const qreal step = std::floor(axis().height() / std::max(1.0, lanes));
-    return std::clamp(step, narrowestStep, widestStep);
+    return std::clamp<qreal>(step, m_theme.scaled(narrowestStep), m_theme.scaled(widestStep));
 }
 
 QRectF Timeline::laneRect(int index) const
@@ -162,13 +164,13 @@ void Timeline::paintEvent(QPaintEvent *)
     for (const Lane &lane : lanes) {
         const QRectF rect = laneRect(index++);
         painter.setPen(m_theme.colors().muted);
-        drawTabular(painter, QRectF(8, rect.top() - 4, titleWidth, laneStep()),
+        drawTabular(painter, QRectF(8, rect.top() - 4, m_theme.scaled(titleWidth), laneStep()),
                     Qt::AlignRight | Qt::AlignVCenter, lane.title);
         paintLane(painter, lane, rect);
     }
     if (const qsizetype more = m_history->lanes().size() - lanes.size(); more > 0) {
         painter.setPen(m_theme.colors().muted);
-        drawTabular(painter, QRectF(8, axis().bottom() + 4, titleWidth, 16),
+        drawTabular(painter, QRectF(8, axis().bottom() + 4, m_theme.scaled(titleWidth), 16),
                     Qt::AlignRight | Qt::AlignVCenter, tr("%n more", nullptr, int(more)));
     }
     paintNow(painter);

@@ -52,7 +52,6 @@ Cell lastFailoverCell(const OpenCluster &cluster)
 void fillClusterRow(QTreeWidgetItem &row, const QString &name, const QList<Cell> &cells)
 {
     row.setData(AllClustersPage::Name, clusterNameRole, name);
-    row.setSizeHint(AllClustersPage::Name, clusterRowSize);
     for (int column = 0; column <= AllClustersPage::LastTest; ++column) {
         const Cell cell = cells.value(column);
         row.setText(column, cell.text);
@@ -65,8 +64,8 @@ void fillClusterRow(QTreeWidgetItem &row, const QString &name, const QList<Cell>
 } // namespace
 
 AllClustersPage::AllClustersPage(const Theme &theme, const OpenClusters &clusters, QWidget *parent)
-    : QWidget(parent), m_clusters(clusters), m_summary(textLabel({}, "muted")),
-      m_table(new QTreeWidget)
+    : QWidget(parent), m_clusters(clusters), m_rowSize(clusterRowSize * theme.textScale()),
+      m_summary(textLabel({}, "muted")), m_table(new QTreeWidget)
 {
     m_table->setColumnCount(LastTest + 1);
     m_table->setRootIsDecorated(false);
@@ -242,6 +241,7 @@ void AllClustersPage::refresh()
     for (int i = 0; i < rows.size(); ++i) {
         if (i == m_table->topLevelItemCount())
             m_table->addTopLevelItem(new QTreeWidgetItem);
+        m_table->topLevelItem(i)->setSizeHint(Name, m_rowSize);
         fillClusterRow(*m_table->topLevelItem(i), rows[i].key, rows[i].cells);
         if (rows[i].key == selected && m_table->currentItem() != m_table->topLevelItem(i))
             m_table->setCurrentItem(m_table->topLevelItem(i));

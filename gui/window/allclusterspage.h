@@ -57,6 +57,7 @@ private:
     QList<Cell> cellsOf(const QString &name) const;
 
     const OpenClusters &m_clusters;
+    const QSize m_rowSize;
     QMap<QString, QString> m_saved;
     QSet<QString> m_awaitingLogin;
     QLabel *m_summary;

@@ -102,19 +102,20 @@ int VerdictCell::headlineWidth(int cellWidth) const
 QSize VerdictCell::sizeHint() const
 {
     return {textWidth(m_theme.font(TextSize::Body, true), m_headline) - headlineWidth(0),
-            cellHeight};
+            m_theme.scaled(cellHeight)};
 }
 
 QSize VerdictCell::minimumSizeHint() const
 {
-    return {std::min(sizeHint().width(), narrowestHeadline - headlineWidth(0)), cellHeight};
+    return {std::min(sizeHint().width(), narrowestHeadline - headlineWidth(0)),
+            m_theme.scaled(cellHeight)};
 }
 
 int VerdictCell::heightForWidth(int width) const
 {
     const QRect room(0, 0, std::max(headlineWidth(width), 1), QWIDGETSIZE_MAX);
     const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
-    return std::max(cellHeight,
+    return std::max(m_theme.scaled(cellHeight),
                     metrics.boundingRect(room, Qt::TextWordWrap, m_headline).height() + cellGap);
 }
 

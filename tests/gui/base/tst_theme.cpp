@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/base/stylesheet.h"
 #include "gui/base/theme.h"
 #include "tests/testmain.h"
 
@@ -21,6 +22,7 @@ class TstTheme : public QObject
 private slots:
     void followsTheSystemThemeIfChosen();
     void anExplicitThemeIsKept();
+    void textFollowsAnEnlargedSystemFont();
     void applicationPaletteDoesNotAffectSystemThemeDetection();
     void changingTheOutputFontRestylesNothing();
     void spinAndComboBoxesMatchLineEditHeight();
@@ -39,6 +41,26 @@ void TstTheme::followsTheSystemThemeIfChosen()
     QVERIFY(theme.refreshSystemTheme());
     QVERIFY(theme.dark());
     QCOMPARE(changed.size(), 1);
+}
+
+void TstTheme::textFollowsAnEnlargedSystemFont()
+{
+    const auto scaleAt = [](qreal factor) {
+        QFont font;
+        font.setPointSizeF(standardFontPoints() * factor);
+        return Theme::textScaleFor(font);
+    };
+    QCOMPARE(scaleAt(0.8), 1.0);
+    QCOMPARE(scaleAt(1.25), 1.25);
+    QCOMPARE(scaleAt(4), 1.5);
+
+    Theme large(
+        nullptr, [] { return false; }, 1.25);
+    QCOMPARE(large.font(TextSize::Body).pixelSize(), 16);
+    QVERIFY(!styleSheet(large).contains(u"font-size: 12px"));
+    large.choose(ThemeChoice::Dark);
+    QVERIFY(large.unscaled().dark());
+    QCOMPARE(large.unscaled().font(TextSize::Body).pixelSize(), 13);
 }
 
 void TstTheme::anExplicitThemeIsKept()
