@@ -26,7 +26,7 @@ constexpr int matrixPadding = 8;
 constexpr int matrixIconSize = 14;
 constexpr int matrixTextIndent = matrixPadding + matrixIconSize + 6;
 constexpr int cellGap = 3;
-constexpr int widestFailure = 420;
+constexpr int widestFailure = 420; // without its badge
 
 void paintRowBackground(QPainter &painter, const Tokens &colors, const QRect &rect, bool selected)
 {
@@ -89,7 +89,7 @@ public:
     {
         setSectionsClickable(true);
         setSectionResizeMode(Fixed);
-        setDefaultSectionSize(matrixRowHeight);
+        setDefaultSectionSize(theme.scaled(matrixRowHeight));
     }
 
 protected:
@@ -117,9 +117,10 @@ protected:
         const QFontMetrics metrics(m_theme.font(TextSize::Body));
         int width = matrixTextIndent + 2 * matrixPadding
             + metrics.horizontalAdvance(value(row, Qt::DisplayRole).toString());
+        width = std::min(width, m_theme.scaled(widestFailure));
         if (const QString badge = value(row, MatrixModel::BadgeRole).toString(); !badge.isEmpty())
             width += pillSize(m_theme, badge).width();
-        return {std::min(width, widestFailure), matrixRowHeight};
+        return {width, defaultSectionSize()};
     }
 
 private:
@@ -161,7 +162,8 @@ MatrixView::MatrixView(const Theme &theme, MatrixModel &model, QWidget *parent)
 QSize MatrixView::sizeHint() const
 {
     const int frame = horizontalHeader()->sizeHint().height() + 2 * frameWidth();
-    return {QTableView::sizeHint().width(), frame + visibleFailures * matrixRowHeight};
+    return {QTableView::sizeHint().width(),
+            frame + visibleFailures * m_theme.scaled(matrixRowHeight)};
 }
 
 int MatrixView::selectedRow() const

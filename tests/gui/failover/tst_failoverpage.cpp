@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/confreader.h"
 #include "gui/base/languages.h"
+#include "gui/base/pill.h"
 #include "gui/base/sourceages.h"
 #include "gui/base/switcher.h"
 #include "gui/base/theme.h"
@@ -22,6 +23,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
@@ -153,6 +155,27 @@ private slots:
         MatrixModel model;
         model.setContent({.scenarios = {scenario}});
         QCOMPARE(model.headerData(0, Qt::Vertical, MatrixModel::BadgeToneRole), int(Tone::Bad));
+    }
+
+    void aBadgeTakesNoWidthFromItsFailure()
+    {
+        const auto restore = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });
+        Languages languages;
+        languages.choose(Core::Language::French);
+        const Desk desk(withGuests(4));
+        Scenario scenario = *desk.page.selected();
+        scenario.prediction.designRisk = false;
+        scenario.prediction.failures
+            = {{Core::FailureKind::Hang, Core::NodeName(u"hyperviseur-lyon-02"_s)}};
+        const auto headerWidth = [&desk](const Scenario &row) {
+            MatrixModel model;
+            model.setContent({.scenarios = {row}});
+            return MatrixView(desk.theme, model).verticalHeader()->sizeHint().width();
+        };
+        const int plain = headerWidth(scenario);
+        scenario.lastSeen = QDate(2027, 1, 1);
+        const QString badge = u"Dernière\u00a0: 01/01/2027"_s;
+        QCOMPARE(headerWidth(scenario), plain + pillSize(desk.theme, badge).width());
     }
 
     void showsTheOutcomeOfEachFailureForEachGuest()
