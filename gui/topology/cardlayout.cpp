@@ -289,6 +289,14 @@ qreal cardHeight(const CardFacts &card)
         + faultRowHeight(card) + Grid::footHeight;
 }
 
+qreal cardHeightForGuests(const CardFacts &card, qreal width)
+{
+    const int columns = mostColumns(width - 2 * Grid::padding);
+    return Grid::headHeight + notesHeight(cardNotes(card)) + Grid::chipGap
+        + blocksHeight(groupChipsIntoBlocks(card.chips), columns) + poolsHeight(card)
+        + faultRowHeight(card) + Grid::footHeight;
+}
+
 CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
 {
     QRectF space(Grid::padding, 0, size.width() - 2 * Grid::padding, size.height());
@@ -311,11 +319,10 @@ CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
         pools
             = poolRows(card.pools, {space.bottomLeft(), QSizeF(space.width(), poolsHeight(card))});
     }
-    // The gauges also give way if that makes all guests fit.
     const qreal allGuestsHeight = Grid::chipGap + blocksHeight(blocks, columns);
     const qreal room = space.height() - notesHeight(notes);
     const qreal gaugesHeight = Grid::gaugeHeight * qreal(card.gauges.size());
-    if (gaugesHeight + (allGuestsHeight <= room ? allGuestsHeight : minGuestsHeight) <= room)
+    if (gaugesHeight + allGuestsHeight <= room)
         layout.gauges = takeTop(space, gaugesHeight);
     for (CardNote note : notes) {
         if (note.rect.height() + minGuestsHeight > space.height())

@@ -50,7 +50,10 @@ struct CardLayout {
 };
 
 qreal cardHeight(const CardFacts &card); // the height that shows all parts
-// If the height is insufficient, the guests take two columns, then the healthy ones are collapsed.
-// The gauges, the pools and finally the notes give way to guests that have failed.
+// The least height of a node's card that shows all guests. It has no gauges then.
+qreal cardHeightForGuests(const CardFacts &card, qreal width);
+// If the height is insufficient, the guests take two columns and the gauges are dropped. Then the
+// healthy guests are collapsed. The pools and finally the notes give way to guests that have
+// failed.
 CardLayout cardLayout(const CardFacts &card, const QSizeF &size);
 } // namespace Gui

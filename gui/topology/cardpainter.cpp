@@ -3,23 +3,18 @@
 #include "gui/topology/cardpainter.h"
 
 #include "gui/base/pill.h"
+#include "gui/topology/chiptext.h"
 
 #include <QFontMetricsF>
 #include <QPainter>
 #include <QTextLayout>
 
 #include <algorithm>
-#include <cmath>
 
 namespace Gui
 {
 namespace
 {
-qreal textWidth(const QFont &font, const QString &text)
-{
-    return text.isEmpty() ? 0 : std::ceil(QFontMetricsF(font).horizontalAdvance(text)) + 1;
-}
-
 QRectF centredBand(const QRectF &row, qreal left, const QSizeF &size)
 {
     return {QPointF(left, row.center().y() - size.height() / 2), size};
@@ -30,29 +25,6 @@ bool isAlarming(Tone tone)
     return tone == Tone::Bad || tone == Tone::Warning;
 }
 } // namespace
-
-ChipName fitChipName(const Theme &theme, const QString &name, qreal width)
-{
-    for (const TextSize size : {TextSize::Body, TextSize::Small}) {
-        if (textWidth(theme.font(size), name) <= width)
-            return {{name}, size};
-    }
-    QTextLayout layout(name, theme.font(TextSize::Small));
-    QTextOption option;
-    const auto breakAt = [&](QTextOption::WrapMode mode) {
-        option.setWrapMode(mode);
-        layout.setTextOption(option);
-        layout.beginLayout();
-        QTextLine first = layout.createLine();
-        first.setLineWidth(width - 2); // textWidth() rounds up
-        layout.endLayout();
-        return QStringList{name.first(first.textLength()).trimmed(),
-                           name.sliced(first.textLength())};
-    };
-    const QStringList words = breakAt(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    const bool wordsFit = textWidth(layout.font(), words.last()) <= width;
-    return {wordsFit ? words : breakAt(QTextOption::WrapAnywhere), TextSize::Small};
-}
 
 CardPainter::CardPainter(QPainter &painter, const Theme &theme)
     : m_painter(painter), m_theme(theme), m_colors(theme.colors())
@@ -66,7 +38,7 @@ void CardPainter::paintText(const QString &text, const QRectF &rect, const QFont
     m_painter.setFont(font);
     m_painter.setPen(color);
     m_painter.drawText(rect, int(alignment | Qt::AlignVCenter) | Qt::TextDontClip,
-                       QFontMetricsF(font).elidedText(text, Qt::ElideRight, rect.width()));
+                       elideWords(font, text, rect.width()));
 }
 
 void CardPainter::fill(const QRectF &rect, const QBrush &brush, qreal radius)
@@ -97,7 +69,7 @@ void CardPainter::paintCardHeader(const CardFacts &card, const QRectF &rect)
     const QFont &font = m_theme.font(TextSize::Title, true);
     QRectF title = rect.adjusted(26, 0, 0, 0);
     QSizeF pill = pillSize(m_theme, card.word);
-    const qreal minTitleWidth = std::min(textWidth(font, card.title), title.width() * 0.4);
+    const qreal minTitleWidth = std::min(cardTextWidth(font, card.title), title.width() * 0.4);
     pill.setWidth(std::min(pill.width(), title.width() - minTitleWidth - 6));
     paintPill(m_painter, m_theme, centredBand(rect, rect.right() - pill.width(), pill), card.word,
               card.tone);
@@ -167,38 +139,32 @@ void CardPainter::paintRow(const CardRow &row, bool selected)
     paintChipText(row, row.rect.adjusted(28, 0, -6, 0));
 }
 
-// Where space is short, the note is shortened first, then the mark gives way to the note, and then
-// the name shrinks.
 void CardPainter::paintChipText(const CardRow &row, QRectF space)
 {
     const ChipFacts &chip = row.chip;
     const bool isSummary = row.kind == CardRow::Kind::Summary;
-    const QFont &nameFont = m_theme.font(TextSize::Body);
-    const QFont &noteFont = m_theme.font(TextSize::Small);
     const QString name = isSummary ? chip.text + QStringLiteral(" ›") : chip.text;
     const QString mark = chip.role.isEmpty() && chip.highlyAvailable ? tr("HA") : chip.role;
     const qreal markWidth = mark.isEmpty() ? 0 : pillSize(m_theme, mark).width();
-    const auto fits = [&](const QString &note) {
-        return textWidth(nameFont, name) + textWidth(noteFont, note) + markWidth + 12
-            <= space.width();
-    };
-    const QString note = fits(chip.note) || chip.brief.isEmpty() ? chip.note : chip.brief;
-    if (!mark.isEmpty() && (note.isEmpty() || fits(note))) {
+    QStringList notes{chip.note, chip.brief};
+    notes.removeAll(QString());
+    const ChipText text = fitChipText(m_theme, name, notes, markWidth, space.width());
+    if (text.hasMark) {
         paintMark(chip, mark, centredBand(space, space.right() - markWidth, {markWidth, 18}));
-        space.setRight(space.right() - markWidth - 6);
+        space.setRight(space.right() - markWidth - chipTextGap);
     }
-    if (!note.isEmpty()) {
-        const qreal minNameWidth = std::min(textWidth(nameFont, name), space.width() * 0.5);
-        const qreal width = std::min(textWidth(noteFont, note), space.width() - minNameWidth - 6);
-        paintText(note, centredBand(space, space.right() - width, {width, space.height()}),
-                  noteFont, isAlarming(chip.tone) ? toneColor(m_colors, chip.tone) : m_colors.muted,
-                  Qt::AlignRight);
-        space.setRight(space.right() - width - 6);
+    const QFont &noteFont = m_theme.font(TextSize::Small);
+    const QColor noteColor
+        = isAlarming(chip.tone) ? toneColor(m_colors, chip.tone) : m_colors.muted;
+    if (text.isNoteBelow) {
+        space.setHeight(space.height() / 2);
+        paintText(text.note, space.translated(0, space.height() - 1), noteFont, noteColor);
+    } else {
+        paintText(text.note, space, noteFont, noteColor, Qt::AlignRight);
     }
-    const ChipName fitted = fitChipName(m_theme, name, space.width());
-    space.setHeight(space.height() / qreal(fitted.lines.size()));
-    for (const QString &line : fitted.lines) {
-        paintText(line, space, m_theme.font(fitted.size),
+    space.setHeight(space.height() / qreal(text.name.lines.size()));
+    for (const QString &line : text.name.lines) {
+        paintText(line, space, m_theme.font(text.name.size),
                   isSummary ? m_colors.link : m_colors.text);
         space.translate(0, space.height());
     }

@@ -11,14 +11,6 @@ class QPainter;
 
 namespace Gui
 {
-struct ChipName {
-    QStringList lines;
-    TextSize size = TextSize::Body;
-};
-
-// A name that is too wide takes the small font, and then two lines.
-ChipName fitChipName(const Theme &theme, const QString &name, qreal width);
-
 // Paints the parts of a card. Text keeps its size and is elided where it does not fit.
 class CardPainter
 {

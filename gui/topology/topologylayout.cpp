@@ -145,4 +145,14 @@ TopologyLayout topologyLayout(const QList<CardFacts> &cards, const QList<LinkFac
     layout.bounds = boundsOf(layout);
     return layout;
 }
+
+bool allGuestsFit(const QList<CardFacts> &cards, const QSizeF &room)
+{
+    using enum Core::MachineKind;
+    const RowOfCards row = nodeRow(room, namesOfKind(cards, Node).size(),
+                                   !namesOfKind(cards, QuorumServer).isEmpty());
+    return std::ranges::all_of(cards, [&row](const CardFacts &card) {
+        return card.chips.isEmpty() || cardHeightForGuests(card, row.cardWidth) <= row.height;
+    });
+}
 } // namespace Gui

@@ -40,4 +40,6 @@ struct TopologyLayout {
 // `moved` has the offsets by which the user dragged cards; they cannot push a card out of `room`.
 TopologyLayout topologyLayout(const QList<CardFacts> &cards, const QList<LinkFacts> &links,
                               const QSizeF &room, const QMap<Core::NodeName, QPointF> &moved = {});
+// Whether that layout shows every guest by its name.
+bool allGuestsFit(const QList<CardFacts> &cards, const QSizeF &room);
 } // namespace Gui

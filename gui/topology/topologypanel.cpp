@@ -11,6 +11,11 @@
 
 namespace Gui
 {
+namespace
+{
+constexpr int topologyMargin = 3;
+} // namespace
+
 TopologyPanel::TopologyPanel(const Theme &theme, Selection &selection, QWidget *parent)
     : QFrame(parent), m_scene(new TopologyScene(theme, this)),
       m_view(new TopologyView(*m_scene, this)), m_tree(new FactTree(theme, selection, this)),
@@ -24,7 +29,7 @@ TopologyPanel::TopologyPanel(const Theme &theme, Selection &selection, QWidget *
     m_treeButton = makeLinkButton([this] { setTree(!isTree()); });
     m_fitButton = makeLinkButton([this] { m_view->fit(); });
     auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(3, 3, 3, 3);
+    grid->setContentsMargins(QMargins() + topologyMargin);
     grid->addWidget(m_pages, 0, 0);
     grid->addLayout(hbox({m_whatIfButton}, 0, {4, 4, 0, 0}), 0, 0, Qt::AlignTop | Qt::AlignLeft);
     grid->addLayout(hbox({m_fitButton, m_treeButton}, 0, {0, 4, 12, 0}), 0, 0,
@@ -54,6 +59,14 @@ void TopologyPanel::show(const ClusterView &view, const ClusterSource &source)
         m_tree->show(m_scene->cards(), m_scene->links());
     if (isWhatIf())
         m_whatIf->show(view, source);
+}
+
+bool TopologyPanel::showsAllGuestsAt(const QSize &size) const
+{
+    // The panel and the view each have a border of one pixel.
+    const int frame = 2 * (topologyMargin + 2);
+    return allGuestsFit(m_scene->cards(),
+                        QSizeF(size - QSize(frame, frame)) / m_scene->textScale());
 }
 
 void TopologyPanel::setTree(bool tree)

@@ -29,6 +29,7 @@ public:
     WhatIf &whatIf() { return *m_whatIf; }
     void focusTopologyView();
     void retranslate();
+    bool showsAllGuestsAt(const QSize &size) const; // if the panel had that size
     TopologyScene &scene() { return *m_scene; }
     TopologyView &view() { return *m_view; }
 

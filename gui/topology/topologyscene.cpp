@@ -44,7 +44,7 @@ void syncItems(QHash<Key, Item *> &items, const QList<Facts> &all, Key Facts::*k
 } // namespace
 
 TopologyScene::TopologyScene(const Theme &theme, QObject *parent)
-    : QGraphicsScene(parent), m_theme(theme)
+    : QGraphicsScene(parent), m_theme(theme.unscaled()), m_textScale(theme.textScale())
 {
     setItemIndexMethod(NoIndex); // a dozen items, some of which move
     connect(&theme, &Theme::changed, this, &TopologyScene::restyle);
@@ -77,6 +77,7 @@ bool TopologyScene::show(const QList<CardFacts> &cards, const QList<LinkFacts> &
     syncItems(m_nodeItems, m_cards, &CardFacts::name,
               [this](const CardFacts &facts) { addCard(facts); });
     place();
+    emit cardsChanged();
     return true;
 }
 

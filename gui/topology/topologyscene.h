@@ -35,7 +35,9 @@ public:
     void showParts(const QList<PartFacts> &parts); // beside or below the machines
     const QList<TopologyButton> &buttons() const { return m_buttons; }
     void setButtons(const QList<TopologyButton> &buttons);
-    void setViewportSize(const QSizeF &room); // the size of the view
+    // The view enlarges the whole drawing by this factor, to follow the system's font size.
+    qreal textScale() const { return m_textScale; }
+    void setViewportSize(const QSizeF &room); // the size of the view, in scene units
     void setSelectedSubject(const Subject &subject);
     void restyle(); // after a change of theme or language
     // Enables caching cards as pixmaps. Disable it to paint at another scale.
@@ -59,6 +61,7 @@ public:
     void endDrag();
 
 signals:
+    void cardsChanged();
     void picked(const Gui::Subject &subject); // the subject is Nothing for a background click
     void opened(const Gui::Subject &subject);
     // Emitted when a guest is dropped on another node's card.
@@ -82,6 +85,7 @@ private:
     void cardDragged(const Core::NodeName &name);
 
     const Theme &m_theme;
+    const qreal m_textScale;
     bool m_caching = true;
     QSizeF m_room{880, 520};
     NodeGauges m_gauges;

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/topologyview.h"
 
+#include "gui/topology/topologyaccessibility.h"
+
+#include <QAccessible>
 #include <QFocusEvent>
 #include <QKeyEvent>
 #include <QWheelEvent>
@@ -19,6 +22,8 @@ TopologyView::TopologyView(TopologyScene &scene, QWidget *parent)
     setTransformationAnchor(AnchorUnderMouse);
     setViewportUpdateMode(MinimalViewportUpdate);
     setFrameShape(NoFrame);
+    fit();
+    installTopologyAccessibility();
 }
 
 void TopologyView::fit()
@@ -33,7 +38,8 @@ void TopologyView::zoomBy(qreal factor)
 
 void TopologyView::setZoom(qreal zoom)
 {
-    setTransform(QTransform::fromScale(zoom, zoom));
+    const qreal scale = zoom * m_scene.textScale();
+    setTransform(QTransform::fromScale(scale, scale));
     emit zoomChanged(zoom);
 }
 
@@ -42,6 +48,8 @@ void TopologyView::focusButton(ButtonItem *button)
     m_scene.setFocusItem(button, Qt::TabFocusReason);
     if (button)
         ensureVisible(button);
+    QAccessibleEvent focus(button ? static_cast<QObject *>(button) : this, QAccessible::Focus);
+    QAccessible::updateAccessibility(&focus);
 }
 
 // QGraphicsView offers Tab to the scene first, which would return to the last focused button.
@@ -82,7 +90,7 @@ void TopologyView::focusInEvent(QFocusEvent *event)
 // Scroll bars do not count: they would change the layout that made them appear.
 void TopologyView::resizeEvent(QResizeEvent *event)
 {
-    m_scene.setViewportSize(contentsRect().size());
+    m_scene.setViewportSize(QSizeF(contentsRect().size()) / m_scene.textScale());
     QGraphicsView::resizeEvent(event);
 }
 

@@ -19,7 +19,7 @@ public:
 
     void fit(); // back to 100 %, at which the layout fits the viewport
     void zoomBy(qreal factor);
-    qreal zoom() const { return transform().m11(); } // 1 is 100 %
+    qreal zoom() const { return transform().m11() / m_scene.textScale(); } // 1 is 100 %
 
 signals:
     void zoomChanged(qreal zoom);

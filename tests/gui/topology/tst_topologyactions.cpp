@@ -10,6 +10,7 @@
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
+#include <QAccessible>
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
@@ -148,6 +149,31 @@ private slots:
         overview.press(Qt::Key_Backtab); // the view itself
         overview.press(Qt::Key_Backtab);
         QVERIFY(!overview.view().hasFocus());
+    }
+
+    void aScreenReaderGetsTheNameOfEveryItem()
+    {
+        Overview overview;
+        overview.enableTrainingMode(intactLab());
+        QVERIFY(overview.focusTopology());
+        const QAccessibleInterface *view = QAccessible::queryAccessibleInterface(&overview.view());
+        QStringList names;
+        for (int i = 0; i < view->childCount(); ++i) {
+            QCOMPARE(view->child(i)->parent(), view);
+            names << view->child(i)->text(QAccessible::Name);
+        }
+        QVERIFY(names.contains(u"node2 · Online"_s) && !names.contains(QString()));
+        QVERIFY(!names.filter(u"r1 in sync"_s).isEmpty());
+        QStringList stops;
+        for (qsizetype i = 0; i < overview.scene().visibleButtons().size(); ++i) {
+            overview.press(Qt::Key_Tab);
+            stops << view->focusChild()->text(QAccessible::Name);
+        }
+        QCOMPARE(stops.removeDuplicates(), 0);
+        const int fence = int(names.indexOf(u"Fence… · node2 · Online"_s));
+        QVERIFY(fence >= 0);
+        view->child(fence)->actionInterface()->doAction(QAccessibleActionInterface::pressAction());
+        QCOMPARE(overview.plannedVerb().value_or(Core::Verb()).node, node2);
     }
 
     void spaceAndEnterActivateTheFocusedButton()

@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/cardlayout.h"
-#include "gui/topology/cardpainter.h"
+#include "gui/topology/chiptext.h"
 #include "gui/topology/nodegauges.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 #include "tests/unit/pacemakerpair.h"
 
 #include <QFontMetricsF>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <algorithm>
@@ -234,18 +235,45 @@ private slots:
         QCOMPARE(chip.note, u"FAILED"_s);
     }
 
-    void aLongGuestNameIsShownWholeInANarrowChip()
+    void aLongGuestNameBreaksOnlyBetweenWords()
     {
         const Theme theme;
+        static const QRegularExpression separator(u"[ _-]"_s);
         for (const QString &name : {u"104 accounting"_s, u"202 sensors-archive"_s,
                                     u"103 fileserverbackup"_s, u"mail_relay_outgoing"_s}) {
             for (int width = 68; width < 200; ++width) {
                 const ChipName fitted = fitChipName(theme, name, width);
-                QCOMPARE(fitted.lines.join(QString()).remove(u' '), QString(name).remove(u' '));
+                QCOMPARE(fitted.lines.join(u' ').split(separator, Qt::SkipEmptyParts),
+                         name.split(separator));
+                QVERIFY(fitted.isWhole || width < 116); // the room in one of two columns
                 const QFontMetricsF metrics(theme.font(fitted.size));
-                for (const QString &line : fitted.lines)
+                for (const QString &line : fitted.isWhole ? fitted.lines : QStringList())
                     QCOMPARE(metrics.elidedText(line, Qt::ElideRight, width), line);
             }
+        }
+    }
+
+    void aNoteMovesBelowTheNameRatherThanBeingCut()
+    {
+        const Theme theme;
+        const QString name = u"104 accounting"_s;
+        for (const QString &note : {u"from node1"_s, u"depuis node1"_s, u"data at risk"_s}) {
+            const ChipText narrow = fitChipText(theme, name, {note}, 32, 116);
+            QCOMPARE(narrow.name.lines, QStringList{name});
+            QCOMPARE(narrow.note, note);
+            QVERIFY(narrow.isNoteBelow);
+            const ChipText wide = fitChipText(theme, name, {note}, 32, 270);
+            QVERIFY(wide.hasMark && !wide.isNoteBelow);
+        }
+    }
+
+    void aLongLineLosesWholeWords()
+    {
+        const QFont font = Theme().font(TextSize::Small);
+        const QString line = u"The replication of accounting has failed"_s;
+        for (int width = 60; width < 200; ++width) {
+            const QString shown = elideWords(font, line, width);
+            QVERIFY2(line.startsWith(shown.chopped(1) + u' '), qPrintable(shown));
         }
     }
 
