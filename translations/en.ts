@@ -938,4 +938,14 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>Gui::NodeCells</name>
+    <message numerus="yes">
+        <source>%1 of %n vote(s)</source>
+        <translation>
+            <numerusform>%1 of %n vote</numerusform>
+            <numerusform>%1 of %n votes</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

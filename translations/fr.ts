@@ -24574,6 +24574,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>Protect…</source>
         <translation>Protéger…</translation>
     </message>
+    <message>
+        <source>Maintenance…</source>
+        <translation>Maintenance…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ActionOutput</name>
@@ -27506,6 +27510,14 @@ Cliquez pour vous connecter</translation>
         <source>Start the exercise</source>
         <translation>Commencer l’exercice</translation>
     </message>
+    <message>
+        <source>Instructions</source>
+        <translation>Consignes</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>Objectifs</translation>
+    </message>
 </context>
 <context>
     <name>Gui::FactTree</name>
@@ -30019,69 +30031,6 @@ Lancez la lecture ou déplacez le curseur.</translation>
     </message>
 </context>
 <context>
-    <name>Gui::NodeModel</name>
-    <message>
-        <source>Machine</source>
-        <translation>Machine</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>État</translation>
-    </message>
-    <message>
-        <source>Last seen</source>
-        <translation>Contact</translation>
-    </message>
-    <message>
-        <source>Votes</source>
-        <translation>Votes</translation>
-    </message>
-    <message>
-        <source>Power</source>
-        <translation>Alimentation</translation>
-    </message>
-    <message>
-        <source>member</source>
-        <translation>membre</translation>
-    </message>
-    <message>
-        <source>not a member</source>
-        <translation>non membre</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>actif</translation>
-    </message>
-    <message>
-        <source>not responding</source>
-        <translation>sans réponse</translation>
-    </message>
-    <message>
-        <source>Uptime</source>
-        <translation>Uptime</translation>
-    </message>
-    <message>
-        <source>HA manager</source>
-        <translation>Gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>Fence domain</source>
-        <translation>Domaine de fencing</translation>
-    </message>
-    <message>
-        <source>Config</source>
-        <translation>Config.</translation>
-    </message>
-    <message>
-        <source>maintenance mode</source>
-        <translation>mode maintenance</translation>
-    </message>
-    <message>
-        <source>disarmed</source>
-        <translation>désarmé</translation>
-    </message>
-</context>
-<context>
     <name>Gui::NodeRecordView</name>
     <message>
         <source>Configuration of %1 on %2</source>
@@ -30308,14 +30257,6 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <translation>VM</translation>
     </message>
     <message>
-        <source>Machines</source>
-        <translation>Machines</translation>
-    </message>
-    <message>
-        <source>Power and fencing</source>
-        <translation>Alimentation, fencing</translation>
-    </message>
-    <message>
         <source>Configuration</source>
         <translation>Configuration</translation>
     </message>
@@ -30334,14 +30275,6 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>&amp;Guests</source>
         <translation>&amp;VM</translation>
-    </message>
-    <message>
-        <source>&amp;Machines</source>
-        <translation>&amp;Machines</translation>
-    </message>
-    <message>
-        <source>&amp;Power and fencing</source>
-        <translation>A&amp;limentation, fencing</translation>
     </message>
     <message>
         <source>&amp;Events</source>
@@ -30386,18 +30319,6 @@ They appear once a node reports them. If some are missing, check the connections
 Elles s’affichent dès qu’un nœud les signale. S’il en manque, vérifiez les connexions sur la page Nœuds et BMC.</translation>
     </message>
     <message>
-        <source>No machines.
-Edit the cluster to add its nodes.</source>
-        <translation>Aucune machine.
-Modifiez le cluster pour ajouter ses nœuds.</translation>
-    </message>
-    <message>
-        <source>No BMC has been checked.
-BMC addresses come from the fencing configuration. To add one yourself, edit the cluster.</source>
-        <translation>Aucune carte IPMI n’a été testée.
-Leurs adresses proviennent de la configuration du fencing. Pour en ajouter une, modifiez le cluster.</translation>
-    </message>
-    <message>
         <source>No events yet.
 State changes of nodes, guests and replication are listed here while the cluster is open.</source>
         <translation>Aucun événement pour l’instant.
@@ -30413,7 +30334,7 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     </message>
     <message>
         <source>Set&amp;up</source>
-        <translation>I&amp;nstallation</translation>
+        <translation>In&amp;stallation</translation>
     </message>
     <message>
         <source>Incidents</source>
@@ -30466,6 +30387,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Machine logs ▾</source>
         <translation>Journaux des machines ▾</translation>
+    </message>
+    <message>
+        <source>Nodes and &amp;power</source>
+        <translation>&amp;Nœuds et BMC</translation>
     </message>
 </context>
 <context>
@@ -30749,37 +30674,6 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Details</source>
         <translation>Détails</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::PowerModel</name>
-    <message>
-        <source>BMC of</source>
-        <translation>BMC de</translation>
-    </message>
-    <message>
-        <source>Power</source>
-        <translation>Alimentation</translation>
-    </message>
-    <message>
-        <source>Fence device</source>
-        <translation>Équipement de fencing</translation>
-    </message>
-    <message>
-        <source>Checked from</source>
-        <translation>Testé depuis</translation>
-    </message>
-    <message>
-        <source>Last check</source>
-        <translation>Dernier test</translation>
-    </message>
-    <message>
-        <source>Response time</source>
-        <translation>Temps de réponse</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>Erreur</translation>
     </message>
 </context>
 <context>
@@ -31545,10 +31439,6 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
         <translation>Arrêter…</translation>
     </message>
     <message>
-        <source>Fence…</source>
-        <translation>Fencer…</translation>
-    </message>
-    <message>
         <source>Select a row first.</source>
         <translation>Sélectionnez d’abord une ligne.</translation>
     </message>
@@ -31798,6 +31688,10 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
     <message>
         <source>Authentication failed. Try again.</source>
         <translation>L’authentification a échoué. Réessayez.</translation>
+    </message>
+    <message>
+        <source>Cluster %1</source>
+        <translation>Cluster %1</translation>
     </message>
 </context>
 <context>
@@ -33505,16 +33399,8 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
 <context>
     <name>Gui::WelcomePage</name>
     <message>
-        <source>Welcome to Binôme</source>
-        <translation>Bienvenue dans Binôme</translation>
-    </message>
-    <message>
         <source>Is the service up? Is the data in sync? Would failover work?</source>
         <translation>Le service est-il disponible&#xa0;? Les données sont-elles synchronisées&#xa0;? La bascule fonctionnerait-elle&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Enter the address of one node. Binôme discovers the rest of the cluster and shows the result before connecting to the other machines.</source>
-        <translation>Saisissez l’adresse d’un nœud. Binôme détecte le reste de la configuration et l’affiche avant de se connecter aux autres machines.</translation>
     </message>
     <message>
         <source>Known clusters</source>
@@ -33533,32 +33419,48 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <translation>Retirer…</translation>
     </message>
     <message>
-        <source>Add an existing cluster…</source>
-        <translation>Ajouter un cluster existant…</translation>
+        <source>Or practise on a simulated cluster</source>
+        <translation>Ou entraînez-vous sur un cluster simulé</translation>
     </message>
     <message>
-        <source>Set up two new servers…</source>
-        <translation>Installer deux nouveaux serveurs…</translation>
+        <source>Check an existing cluster</source>
+        <translation>Vérifier un cluster existant</translation>
     </message>
     <message>
-        <source>Build a cluster on Debian or Proxmox VE, stage by stage, up to a measured failover.</source>
-        <translation>Construisez un cluster sous Debian ou Proxmox VE, phase par phase, jusqu’à une bascule mesurée.</translation>
+        <source>Connect</source>
+        <translation>Se connecter</translation>
     </message>
     <message>
-        <source>Train on Proxmox VE 9</source>
-        <translation>S’entraîner sur Proxmox VE 9</translation>
+        <source>Proxmox VE 3 to 9, or Pacemaker. Binôme installs nothing, and changes nothing until you confirm a plan.</source>
+        <translation>Proxmox VE 3 à 9, ou Pacemaker. Binôme n’installe rien, et ne modifie rien tant que vous n’avez pas confirmé un plan.</translation>
     </message>
     <message>
-        <source>A cluster with ZFS replication, simulated on this computer. Protect a guest, update both nodes and survive a node failure, at no risk.</source>
-        <translation>Un cluster avec réplication ZFS, simulé sur ce poste. Protégez une VM, mettez à jour les nœuds et surmontez une panne, sans risque.</translation>
+        <source>Address or SSH alias of one node</source>
+        <translation>Adresse ou alias SSH d’un nœud</translation>
     </message>
     <message>
-        <source>Train on Proxmox VE 3</source>
-        <translation>S’entraîner sur Proxmox VE 3</translation>
+        <source>Set up two new servers</source>
+        <translation>Installer deux nouveaux serveurs</translation>
     </message>
     <message>
-        <source>A simulated cluster with DRBD and fencing. Cut a link, power off a node and repair a split brain.</source>
-        <translation>Un cluster simulé avec DRBD et fencing. Coupez un lien ou une alimentation, et réparez un split-brain.</translation>
+        <source>From bare machines to a measured failover.</source>
+        <translation>Des machines nues jusqu’à une bascule mesurée.</translation>
+    </message>
+    <message>
+        <source>Proxmox VE 9 with ZFS</source>
+        <translation>Proxmox VE 9 avec ZFS</translation>
+    </message>
+    <message>
+        <source>Protect a guest, update, survive a failure.</source>
+        <translation>Protection d’une VM, mise à jour, panne.</translation>
+    </message>
+    <message>
+        <source>Proxmox VE 3 with DRBD</source>
+        <translation>Proxmox VE 3 avec DRBD</translation>
+    </message>
+    <message>
+        <source>Fence a node, repair a split brain.</source>
+        <translation>Fencing d’un nœud, réparation d’un split-brain.</translation>
     </message>
 </context>
 <context>
@@ -33850,6 +33752,10 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <source>&amp;Training cluster: Proxmox VE 3</source>
         <translation>Cluster d’&amp;entraînement&#xa0;: Proxmox VE 3</translation>
     </message>
+    <message>
+        <source>&amp;Activate the configuration…</source>
+        <translation>Acti&amp;ver la configuration…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::WindowCommands</name>
@@ -34088,6 +33994,154 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>suspended</source>
         <translation>suspendu</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::NodeCells</name>
+    <message numerus="yes">
+        <source>%1 of %n vote(s)</source>
+        <translation>
+            <numerusform>%1 sur %n vote</numerusform>
+            <numerusform>%1 sur %n votes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>Pas de quorum</translation>
+    </message>
+    <message>
+        <source>HA master</source>
+        <translation>maître HA</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>sans réponse</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>actif</translation>
+    </message>
+    <message>
+        <source>maintenance mode</source>
+        <translation>mode maintenance</translation>
+    </message>
+    <message>
+        <source>disarmed</source>
+        <translation>désarmé</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>membre</translation>
+    </message>
+    <message>
+        <source>not a member</source>
+        <translation>non membre</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::NodeComparison</name>
+    <message>
+        <source>System</source>
+        <translation>Système</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Connexion</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>Uptime</translation>
+    </message>
+    <message>
+        <source>Software</source>
+        <translation>Logiciel</translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation>Disques</translation>
+    </message>
+    <message>
+        <source>Bridges</source>
+        <translation>Bridges</translation>
+    </message>
+    <message>
+        <source>Missing: %1</source>
+        <translation>Manque&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Membership</source>
+        <translation>Quorum</translation>
+    </message>
+    <message>
+        <source>HA manager</source>
+        <translation>Gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Fencing</source>
+        <translation>Fencing</translation>
+    </message>
+    <message>
+        <source>Fence domain</source>
+        <translation>Domaine de fencing</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Journaux</translation>
+    </message>
+    <message>
+        <source>Cluster log</source>
+        <translation>Journal du cluster</translation>
+    </message>
+    <message>
+        <source>Power</source>
+        <translation>Alimentation</translation>
+    </message>
+    <message>
+        <source>BMC</source>
+        <translation>BMC</translation>
+    </message>
+    <message>
+        <source>Not checked. To add its address, edit the cluster.</source>
+        <translation>Non testé. Pour ajouter son adresse, modifiez le cluster.</translation>
+    </message>
+    <message>
+        <source>Checked from here</source>
+        <translation>Testé depuis ce poste</translation>
+    </message>
+    <message>
+        <source>Checked from the peer</source>
+        <translation>Testé par l’autre nœud</translation>
+    </message>
+    <message>
+        <source>Supplies and fans</source>
+        <translation>Matériel</translation>
+    </message>
+    <message>
+        <source>Sensors and events</source>
+        <translation>Capteurs et événements</translation>
+    </message>
+    <message>
+        <source>up %1</source>
+        <translation>démarré depuis %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::NodesPage</name>
+    <message>
+        <source>Nodes side by side</source>
+        <translation>Nœuds côte à côte</translation>
     </message>
 </context>
 </TS>

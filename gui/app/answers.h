@@ -13,8 +13,8 @@ using PromptPresenter = std::function<void(QDialog *prompt)>; // opens it, now o
 
 // Shows dialogs in which the user answers the prompts of a Session or ClusterFinder.
 template <typename Requester>
-void connectLoginPrompts(Requester &asker, QWidget &window, const SecretListener &onSecret = {},
-                         const PromptPresenter &present = &QDialog::open)
+void connectLoginPrompts(Requester &asker, QWidget &window, const PromptPresenter &present,
+                         const SecretListener &onSecret = {})
 {
     QObject::connect(&asker, &Requester::hostKeyAsked, &window,
                      [&, present](const Core::HostKeyQuestion &question) {

@@ -37,6 +37,8 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
     window.actions().on(ActionId::ForgetCluster, *this,
                         withFile(&KnownClusters::confirmForgetCluster));
     const WelcomePage &welcome = window.welcome();
+    connect(&welcome, &WelcomePage::connectRequested, this,
+            [this](const QString &address) { openAddDialog()->connectTo(address); });
     connect(&welcome, &WelcomePage::clusterRequested, this, &KnownClusters::open);
     connect(&welcome, &WelcomePage::changeRequested, this, &KnownClusters::change);
     connect(&welcome, &WelcomePage::forgetRequested, this, &KnownClusters::confirmForgetCluster);
@@ -49,7 +51,8 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
             [this](const QString &name) { m_opened << name; });
     connect(&window.page().setup(), &SetupPage::saveRequested, this,
             withFile(&KnownClusters::saveSetup));
-    connectLoginPrompts(m_finder, window);
+    connectLoginPrompts(m_finder, window,
+                        [this](QDialog *prompt) { m_sessions.prompts().present(prompt); });
     showClusterList();
 }
 

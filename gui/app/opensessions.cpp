@@ -117,13 +117,15 @@ void OpenSessions::connectPrompts(OpenSession &open, const QString &name)
               if (question.kind == Core::SecretKind::BmcPassword)
                   m_window.page().setup().rememberBmcPassword(name, question.machine, secret);
           };
-    connectLoginPrompts(*open.session, m_window, remember, [this, &open, name](QDialog *prompt) {
-        if (name == m_window.currentCluster() || m_window.actionCenter().hasRunningAction(name))
-            return prompt->open();
-        open.waitingPrompts << prompt;
+    const auto present = [this, &open, name](QDialog *prompt) {
+        addClusterHeading(*prompt, name);
         connect(open.session.get(), &QObject::destroyed, prompt, &QObject::deleteLater);
+        if (name == m_window.currentCluster() || m_window.actionCenter().hasRunningAction(name))
+            return m_prompts.present(prompt);
+        open.waitingPrompts << prompt;
         m_window.allClusters().setAwaitsLogin(name, true);
-    });
+    };
+    connectLoginPrompts(*open.session, m_window, present, remember);
 }
 
 void OpenSessions::showWaitingPrompts(const QString &name)
@@ -134,7 +136,7 @@ void OpenSessions::showWaitingPrompts(const QString &name)
     m_window.allClusters().setAwaitsLogin(name, false);
     for (const QPointer<QDialog> &prompt : std::exchange(open->second.waitingPrompts, {})) {
         if (prompt)
-            prompt->open();
+            m_prompts.present(prompt);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "gui/app/openrecording.h"
 #include "gui/app/options.h"
 #include "gui/app/programlock.h"
+#include "gui/app/promptqueue.h"
 #include "gui/base/storesource.h"
 
 #include <QDialog>
@@ -42,6 +43,7 @@ public:
     void saveWindowState() const; // saves the window state for the current cluster
     void saveOpenClusters() const; // for wasOpen() at the next start
     bool wasOpen(const QString &name) const;
+    PromptQueue &prompts() { return m_prompts; }
 
 signals:
     void recordingFailed(); // a recording failed to open; the error was shown
@@ -76,6 +78,7 @@ private:
     const Notices &m_notices;
     const Core::SharedSecrets m_secrets;
     const Core::SystemClock m_clock;
+    PromptQueue m_prompts;
     std::map<QString, OpenSession> m_open;
     std::map<QString, std::unique_ptr<OpenRecording>> m_recordings;
     std::unique_ptr<OpenRecording> m_openingRecording; // a recording that is being opened

@@ -118,6 +118,13 @@ void ClusterDialog::showProposal(const Core::ClusterProfile &profile,
     showProfile(profile);
 }
 
+void ClusterDialog::connectTo(const QString &address)
+{
+    m_form->setAddress(address);
+    if (m_next->isEnabled())
+        goToNextPage();
+}
+
 void ClusterDialog::expectBareServers()
 {
     m_expectsBareServers = true;

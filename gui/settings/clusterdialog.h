@@ -30,6 +30,8 @@ public:
     explicit ClusterDialog(QWidget *parent = nullptr);
 
     void showProposal(const Core::ClusterProfile &profile, const QList<Core::Message> &notes);
+    // Starts the discovery at once. An empty or invalid address leaves the first page open.
+    void connectTo(const QString &address);
     void expectBareServers(); // affects only the form, not the discovery
     // Adds a server that is not in a cluster. After the first server, the dialog asks for the
     // second.

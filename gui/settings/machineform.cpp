@@ -91,6 +91,12 @@ Core::ProfileMachine MachineForm::machine() const
     return machine;
 }
 
+void MachineForm::setAddress(const QString &written)
+{
+    m_address->setText(written);
+    splitAddress();
+}
+
 void MachineForm::splitAddress()
 {
     const Core::ProfileMachine parsedMachine = machine();

@@ -20,6 +20,7 @@ class MachineForm : public QWidget
 public:
     explicit MachineForm(QWidget *parent = nullptr);
     Core::ProfileMachine machine() const;
+    void setAddress(const QString &written); // may include the login and the port
     bool isComplete() const; // whether an address and a user were entered
     void expectBareServer(); // a new server rarely needs legacy algorithms, so they are hidden
     void offerLegacyAlgorithms(bool offered);

@@ -203,4 +203,14 @@ SecretPrompt::SecretPrompt(const Core::SecretQuestion &question, QWidget *parent
         secret->setAccessibleName(secretPromptTexts(question).title);
     });
 }
+
+void addClusterHeading(QDialog &prompt, const QString &cluster)
+{
+    QLabel *heading = textLabel({}, "section");
+    static_cast<QBoxLayout *>(prompt.layout())->insertWidget(0, heading);
+    whenLanguageChanges(&prompt, [&prompt, heading, cluster] {
+        heading->setText(SecretPrompt::tr("Cluster %1").arg(cluster));
+        prompt.setAccessibleDescription(heading->text());
+    });
+}
 } // namespace Gui

@@ -41,4 +41,7 @@ signals:
 private:
     Core::SecretQuestion m_question;
 };
+
+// Names the cluster above the title of either prompt, because node names repeat between clusters.
+void addClusterHeading(QDialog &prompt, const QString &cluster);
 } // namespace Gui

@@ -41,6 +41,15 @@ Tone stageTone(const Core::StageStatus &status)
     return Tone::Neutral;
 }
 
+bool isSetupUnfinished(const Core::SetupChecks &checks)
+{
+    return !checks.progress().isEmpty()
+        || std::ranges::any_of(checks.stages(), [](const Core::StageStatus &status) {
+               return status.report.state == Core::StageState::Ready
+                   || status.report.state == Core::StageState::Blocked;
+           });
+}
+
 qsizetype failingStageCount(const Core::SetupChecks &checks)
 {
     return std::ranges::count(checks.stages(), Tone::Bad, stageTone);

@@ -9,6 +9,8 @@ namespace Gui
 {
 // A stage that has never passed is pending rather than failed, so it is not red.
 Tone stageTone(const Core::StageStatus &status);
+// Whether a stage has work left. A machine that cannot be read does not reopen a finished setup.
+bool isSetupUnfinished(const Core::SetupChecks &checks);
 // The stages that passed earlier and no longer do.
 qsizetype failingStageCount(const Core::SetupChecks &checks);
 // Selects the problems for which the banner shows the progress of the running plan, if there is

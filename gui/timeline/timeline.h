@@ -27,7 +27,7 @@ public:
     void show(const StateHistory *history, const QDateTime &now);
     void setRange(std::chrono::minutes range); // width of the axis
     std::chrono::minutes range() const { return m_range; }
-    QSize minimumSizeHint() const override { return {320, 96}; }
+    QSize minimumSizeHint() const override { return {320, 52}; }
 
 signals:
     void picked(const Gui::Subject &subject);

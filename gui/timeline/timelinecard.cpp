@@ -28,8 +28,6 @@ QWidget *timelineCard(Timeline &timeline)
         timeline.setRange(std::chrono::minutes(wider == minutes.end() ? minutes.front() : *wider));
         showRange();
     });
-    QFrame *card = panelCard(hbox({{&timeline, 1}, {range, 0, Qt::AlignTop}}, 0));
-    card->setMaximumHeight(200);
-    return card;
+    return panelCard(hbox({{&timeline, 1}, {range, 0, Qt::AlignTop}}, 0));
 }
 } // namespace Gui

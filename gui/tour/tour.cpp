@@ -55,8 +55,8 @@ void afterSettling(QObject *context, const std::function<void()> &done, int turn
 
 Subject firstSubjectOnPage(const QString &panel, const ClusterView &view)
 {
-    if (panel == QStringLiteral("nodes"))
-        return machineSubject(Core::nodesOf(*view.snapshot).value(0));
+    if (panel == QStringLiteral("nodes")) // the inspector would narrow the comparison
+        return {};
     if (panel == QStringLiteral("guests") && !view.guests.isEmpty())
         return guestSubject(view.guests.first().id);
     return view.replication.isEmpty() ? Subject() : resourceSubject(view.replication.first().name);
@@ -120,7 +120,8 @@ QStringList Tour::pageNames()
     QStringList names;
     for (const Panel &page : Panel::all())
         names << page.id;
-    return names << QStringLiteral("action-sheet") << QStringLiteral("diff");
+    return names << QStringLiteral("power") << QStringLiteral("action-sheet")
+                 << QStringLiteral("diff");
 }
 
 void Tour::addPageStep(const QString &page)
@@ -132,6 +133,8 @@ void Tour::addPageStep(const QString &page)
     const auto show = [this, page] {
         if (page == u"action-sheet")
             m_dialog = TourActions::plan(m_window, TourActions::Kind::Typed);
+        else if (page == u"power") // a released name
+            m_window.showPanel(QStringLiteral("nodes"));
         else
             m_window.showPanel(page);
     };

@@ -51,7 +51,9 @@ QWidget *passwordPrompt(QWidget &window)
     question.machine = node1;
     question.host = QStringLiteral("192.0.2.11");
     question.user = QStringLiteral("root");
-    return new SecretPrompt(question, &window);
+    auto *prompt = new SecretPrompt(question, &window);
+    addClusterHeading(*prompt, QStringLiteral("pve-ha"));
+    return prompt;
 }
 
 void setDraft(ConfPanel &panel, bool drafted)

@@ -315,6 +315,8 @@ void ExercisePanel::retranslate()
                                                   : tr("%1. %2").arg(i + 1).arg(title));
     }
     m_list->setAccessibleName(tr("Exercises"));
+    m_details->itemAt(0)->widget()->setAccessibleName(tr("Instructions"));
+    m_details->itemAt(1)->widget()->setAccessibleName(tr("Goals"));
     m_hint->setToolTip(tr("Shows the next hint. The last hints contain the solution"));
     fill();
 }

@@ -3,6 +3,7 @@
 #include "gui/window/actionmenus.h"
 
 #include "core/model/facts/powerproof.h"
+#include "core/model/health/resourceterms.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/plan/problemfix.h"
 #include "core/stack/stacks.h"
@@ -295,7 +296,7 @@ void ActionMenus::fill(RowButtons &buttons, const Subject &subject)
     QList<InspectorAction> actions = inspectorActionsFor(subject, *cluster);
     const Core::GuestView *guest
         = subject.kind == SubjectKind::Guest ? guestOf(cluster->view, subject.id.toInt()) : nullptr;
-    // The first tool is the console for a guest, and the log for a machine.
+    // The first tool of a guest is its console.
     if (const ToolOffer tool = m_machines.offersFor(subject).value(0); !tool.shortTitle.isEmpty())
         actions << InspectorAction{tool.shortTitle, Core::rendered(tool.title), tool.disabledReason,
                                    tool.open};
@@ -310,6 +311,52 @@ void ActionMenus::fill(RowButtons &buttons, const Subject &subject)
     buttons.setRowActions(actions);
 }
 
+InspectorAction ActionMenus::replaceAction(ActionId id)
+{
+    return {tr("Replace…"), m_actions.action(id)->text().remove(u'&'),
+            replacementDisabledReason(id, m_clusters), [this, id] { m_actions.run(id); }};
+}
+
+QList<InspectorAction> ActionMenus::machineActions(const Subject &machine)
+{
+    const OpenCluster *cluster = m_clusters.current();
+    if (!cluster)
+        return {};
+    const Core::NodeName name(machine.id);
+    const Core::Machine &facts = Core::machineOf(*cluster->view.snapshot, name);
+    if (facts.kind == Core::MachineKind::Node)
+        return Core::isMachineReachable(facts) ? reachableNodeActions(machine, *cluster)
+                                               : inspectorActionsFor(machine, *cluster);
+    const ToolOffer terminal = m_machines.terminalOffer(name);
+    return {{terminal.shortTitle, Core::rendered(terminal.title), terminal.disabledReason,
+             terminal.open},
+            replaceAction(ActionId::ReplaceQuorumServer)};
+}
+
+// Like the button of a card, these are offered without planning: the plan shows the blockers.
+QList<InspectorAction> ActionMenus::reachableNodeActions(const Subject &node,
+                                                         const OpenCluster &cluster)
+{
+    const Core::ClusterSnapshot &snapshot = *cluster.view.snapshot;
+    const bool isDrained
+        = Core::kindOf(snapshot).isInMaintenance(Core::NodeName(node.id), snapshot);
+    const bool reboots = Core::hasVerb(VerbKind::RebootNode, snapshot);
+    QList<InspectorAction> buttons;
+    for (const VerbKind kind :
+         {isDrained ? VerbKind::EndMaintenance : VerbKind::Maintenance,
+          reboots ? VerbKind::RebootNode : VerbKind::ShutDownNode, VerbKind::Fence}) {
+        if (!Core::hasVerb(kind, snapshot))
+            continue;
+        const QString name = MenuEntries::name({.kind = kind}, cluster.view);
+        const bool isShortened
+            = kind == VerbKind::Maintenance && !Core::usesResourceTerms(snapshot);
+        buttons << InspectorAction{isShortened ? tr("Maintenance…") : name, name,
+                                   m_center.unavailabilityReason(cluster.name),
+                                   [this, kind, node] { presentPlan(kind, node); }};
+    }
+    return buttons;
+}
+
 // Planned once per snapshot, not every second.
 QList<InspectorAction> ActionMenus::inspectorActionsFor(const Subject &subject,
                                                         const OpenCluster &cluster)
@@ -319,9 +366,7 @@ QList<InspectorAction> ActionMenus::inspectorActionsFor(const Subject &subject,
         buttons << InspectorAction{tr("Repair…"), tr("Repair a split brain…"),
                                    repairDisabledReason(), [this] { openSplitBrain(); }};
     if (const std::optional<ActionId> id = replacementFor(subject, cluster.view))
-        buttons << InspectorAction{tr("Replace…"), m_actions.action(*id)->text().remove(u'&'),
-                                   replacementDisabledReason(*id, m_clusters),
-                                   [this, id] { m_actions.run(*id); }};
+        buttons << replaceAction(*id);
     for (const MainOffer &main : mainOffers(subject, cluster.view))
         buttons << InspectorAction{main.name, tr("%1…").arg(Core::rendered(main.offer.plan.title)),
                                    disabledReason(main.offer),

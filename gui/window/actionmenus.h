@@ -30,6 +30,7 @@ public:
     void fill(QMenu &menu, const Subject &subject); // replaces its entries
     void fill(Inspector &inspector, const Subject &subject); // its buttons
     void fill(RowButtons &buttons, const Subject &subject);
+    QList<InspectorAction> machineActions(const Subject &machine); // on the page of the nodes
     void fill(TopologyScene &scene); // the buttons on its cards and links
     void clickButton(const Subject &subject, ButtonRole role); // handles a click on a scene button
     TrainingFaults &faults() const { return *m_faults; }
@@ -63,6 +64,8 @@ private:
     QList<FaultOffer> faultOffers() const; // empty unless the training cluster is shown
     QAction *makeHaRecipeAction(const Core::GuestView &guest, QObject *parent);
     QList<InspectorAction> inspectorActionsFor(const Subject &subject, const OpenCluster &cluster);
+    InspectorAction replaceAction(ActionId id);
+    QList<InspectorAction> reachableNodeActions(const Subject &node, const OpenCluster &cluster);
     void addEntries(QMenu &menu, const Subject &subject);
     void addFaultActions(QMenu &menu, const Subject &subject);
     void addActions(QMenu &menu, const Subject &subject, const ClusterView &view);

@@ -21,17 +21,19 @@
 #include "gui/replication/replicationpanel.h"
 #include "gui/setup/setuppage.h"
 #include "gui/setup/setupstatus.h"
+#include "gui/tables/comparisontable.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/hapage.h"
 #include "gui/tables/taskspage.h"
 #include "gui/timeline/replaybar.h"
 #include "gui/timeline/timeline.h"
-#include "gui/timeline/timelinecard.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/exercisepanel.h"
 #include "gui/window/configurations.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/inspectorcard.h"
+#include "gui/window/nodespage.h"
+#include "gui/window/overviewpage.h"
 #include "gui/window/pagetabs.h"
 #include "gui/window/panel.h"
 #include "gui/window/rowbuttons.h"
@@ -62,9 +64,11 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
           new FailoverControl(*m_failover, m_topology, center, m_journal->model(), this)),
       m_setup(new SetupPage(theme, this)), m_incidents(new IncidentsPage(theme, this)),
       m_problems(new ProblemsPage(theme, this)), m_ha(new HaPage(theme, selection, this)),
-      m_tasks(new TasksPage(theme, this)), m_alerts(new AlertsPage(theme, this))
+      m_tasks(new TasksPage(theme, this)), m_alerts(new AlertsPage(theme, this)),
+      m_nodes(new NodesPage(theme, selection, this))
 {
     setLayout(vbox({m_replayBar, {vbox({m_banner, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
+    m_inspectorCard->setFixedWidth(theme.scaled(InspectorCard::standardWidth));
     m_inspectorCard->hide();
     m_second.setInterval(1000);
     m_awaitRelease.setInterval(30);
@@ -75,19 +79,13 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
     connectIncidents();
 }
 
-QWidget *ClusterPage::overview()
-{
-    auto *page = new QWidget;
-    page->setLayout(vbox({{&m_topology, 5}, {timelineCard(*m_timeline), 1}}, 10));
-    return page;
-}
-
 void ClusterPage::addPages()
 {
-    m_pages->add(PageStack::overviewId, overview(), &m_topology);
+    m_pages->add(PageStack::overviewId, new OverviewPage(m_topology, *m_timeline), &m_topology);
     m_pages->add(QStringLiteral("diagnosis"), m_problems, m_problems);
     m_pages->add(QStringLiteral("failover"), m_failover, m_failover);
     m_pages->add(QStringLiteral("replication"), m_replication, m_replication);
+    m_pages->add(QStringLiteral("nodes"), m_nodes, &m_nodes->table());
     m_pages->add(QStringLiteral("incidents"), m_incidents, m_incidents);
     m_pages->add(QStringLiteral("alerts"), m_alerts, m_alerts->findChild<TablePanel *>());
     m_pages->add(QStringLiteral("ha"), panelCard(vbox({m_ha})), m_ha->findChild<TablePanel *>());
@@ -110,6 +108,7 @@ void ClusterPage::addPages()
 void ClusterPage::setSheet(QWidget *sheet)
 {
     m_sheet = sheet;
+    sheet->setFixedWidth(m_theme.scaled(sheet->minimumWidth()));
     m_pageRow->addWidget(sheet);
     sheet->installEventFilter(this);
 }
@@ -185,6 +184,7 @@ void ClusterPage::connectParts()
         m_pages->showPage(QStringLiteral("setup"));
         m_setup->showStage(QStringLiteral("alerts"));
     });
+    connect(m_nodes, &NodesPage::shown, this, &ClusterPage::showNodes);
     connect(m_timeline, &Timeline::picked, &m_selection, &Selection::select);
     connect(&m_topology, &TopologyPanel::whatIfChanged, this, &ClusterPage::onWhatIfToggled);
     connect(&m_topology.whatIf(), &WhatIf::simulationEdited, this, [this] {
@@ -212,6 +212,7 @@ void ClusterPage::refresh()
     m_banner->setRepairAvailable(needsSplitBrainAssistant(cluster->view));
     showVerdicts();
     m_topology.show(cluster->view, *cluster->source);
+    showNodes();
     for (const TablePanel *table : std::as_const(m_tables)) {
         if (table->isVisible()) // the others are filled when they are shown
             table->rows().show(cluster->view, *cluster->source);
@@ -226,6 +227,13 @@ void ClusterPage::refresh()
     refreshFailover();
     if (ConfPanel *panel = m_configurations->panel(cluster->name))
         panel->show(cluster->view);
+}
+
+// The cards of the topology have the load, which takes two readings.
+void ClusterPage::showNodes()
+{
+    if (const OpenCluster *cluster = m_clusters.current(); cluster && m_nodes->isVisible())
+        m_nodes->show(m_topology.scene().cards(), cluster->view, *cluster->source);
 }
 
 void ClusterPage::showVerdicts()
@@ -262,11 +270,9 @@ void ClusterPage::refreshAges()
     cluster->monitor.refreshAges();
     showVerdicts();
     m_topology.show(cluster->view, *cluster->source);
-    for (const QString &id :
-         {QStringLiteral("guests"), QStringLiteral("nodes"), QStringLiteral("power")}) {
-        if (m_tables[id]->isVisible())
-            m_tables[id]->rows().show(cluster->view, *cluster->source);
-    }
+    showNodes();
+    if (const TablePanel *guests = m_tables[QStringLiteral("guests")]; guests->isVisible())
+        guests->rows().show(cluster->view, *cluster->source);
     if (m_replication->isVisible()) { // the remaining time decreases
         m_replication->show(cluster->view, *cluster->source, &cluster->log,
                             cluster->source->monitor().incidents().records());
@@ -369,6 +375,7 @@ void ClusterPage::refreshFailover()
 
 void ClusterPage::retranslate()
 {
+    updatePageTitles();
     updateTableNames();
     m_topology.retranslate();
     m_inspector->retranslate();
@@ -377,10 +384,16 @@ void ClusterPage::retranslate()
     m_journal->retranslate();
 }
 
+void ClusterPage::updatePageTitles()
+{
+    for (const Panel &panel : Panel::all())
+        m_pages->page(panel.id)->setWindowTitle(
+            QStringLiteral("%1 — %2").arg(m_clusters.currentName(), Panel::tr(panel.title)));
+}
+
 void ClusterPage::updateTableNames()
 {
     for (const Panel &panel : Panel::all()) {
-        m_pages->page(panel.id)->setWindowTitle(Panel::tr(panel.title));
         if (TablePanel *table = m_tables.value(panel.id)) {
             table->setAccessibleName(Panel::tr(panel.title));
             table->setEmptyText(Panel::tr(panel.table.whenEmpty));

@@ -24,6 +24,7 @@ class IncidentsPage;
 class Inspector;
 class InspectorCard;
 class JournalPanel;
+class NodesPage;
 class OpenClusters;
 class PageTabs;
 class ProblemsPage;
@@ -50,6 +51,7 @@ public:
     // Shows the facts of the selection or of the simulation.
     void showFacts();
     void retranslate();
+    void updatePageTitles(); // of detached pages, which name their cluster
 
     // Places the sheet beside the page. The inspector is hidden while the sheet is visible.
     void setSheet(QWidget *sheet);
@@ -68,6 +70,7 @@ public:
     IncidentsPage &incidents() const { return *m_incidents; }
     void showIncident(const QString &id); // opens the Incidents page
     void showTask(const QString &upid); // opens the Tasks page with the task's log
+    NodesPage &nodes() const { return *m_nodes; }
     SetupPage &setup() const { return *m_setup; }
     AlertsPage &alerts() const { return *m_alerts; }
 
@@ -82,12 +85,12 @@ protected:
 
 private:
     void addPages();
-    QWidget *overview();
     void placeInspector();
     void addTable(const Panel &panel);
     void connectParts();
     void updateTableNames();
     void showVerdicts();
+    void showNodes();
 
     void refreshAges();
     void connectIncidents();
@@ -123,6 +126,7 @@ private:
     HaPage *m_ha;
     TasksPage *m_tasks;
     AlertsPage *m_alerts;
+    NodesPage *m_nodes;
     QTimer m_second;
     QTimer m_awaitRelease;
 };

@@ -11,15 +11,9 @@
 
 namespace Gui
 {
-namespace
-{
-constexpr int inspectorCardWidth = 340;
-} // namespace
-
 InspectorCard::InspectorCard(Inspector &inspector, QWidget *parent) : QFrame(parent)
 {
     setObjectName(QStringLiteral("panelCard"));
-    setFixedWidth(inspectorCardWidth);
     QLabel *title = textLabel({}, "title");
     QToolButton *close = linkButton(this);
     close->setText(QStringLiteral("×"));

@@ -13,6 +13,8 @@ class InspectorCard : public QFrame
 {
     Q_OBJECT
 public:
+    static constexpr int standardWidth = 340;
+
     explicit InspectorCard(Inspector &inspector, QWidget *parent = nullptr);
 
 signals:

@@ -158,22 +158,31 @@ QList<ToolOffer> MachineAccess::failedTaskOffers(const Core::GuestView &guest)
 }
 
 // Also offered for an unreachable machine, which the user may be able to reach in another way.
+ToolOffer MachineAccess::terminalOffer(const Core::NodeName &machine)
+{
+    return {Core::Message::tr("Terminal on %1", {machine.text()}),
+            shellDisabledReason(m_clusters.toolsDisabledReason()),
+            [this, machine] { showTerminal(machine); }, tr("Terminal")};
+}
+
+ToolOffer MachineAccess::sensorsOffer(const Core::NodeName &node)
+{
+    return {Core::Message::tr("Sensors and event log of the BMC of %1", {node.text()}),
+            m_clusters.toolsDisabledReason(), [this, node] { showBmc(node); },
+            tr("Sensors and event log (BMC)")};
+}
+
 QList<ToolOffer> MachineAccess::accessOffers(const Core::Machine &machine)
 {
     const Core::NodeName name = machine.name;
     const QString noTools = m_clusters.toolsDisabledReason();
     const QString noShell = shellDisabledReason(noTools);
-    QList<ToolOffer> offers{{Core::Message::tr("Terminal on %1", {name.text()}), noShell,
-                             [this, name] { showTerminal(name); }, tr("Terminal")},
+    QList<ToolOffer> offers{terminalOffer(name),
                             {Core::Message::tr("Copy the ssh command line of %1", {name.text()}),
                              noShell, [this, name] { copySshCommand(name); },
                              tr("Copy the ssh command")}};
     if (machine.kind == Core::MachineKind::Node)
-        offers << ToolOffer{
-            Core::Message::tr("Sensors and event log of the BMC of %1", {name.text()}), noTools,
-            [this, name] { showBmc(name); }, tr("Sensors and event log (BMC)")};
-    if (machine.kind == Core::MachineKind::Node)
-        offers += serialConsoleOffers(name, noShell);
+        offers << sensorsOffer(name) << serialConsoleOffers(name, noShell);
     if (const auto page = Core::pvePage(machine))
         offers << ToolOffer{Core::Message::tr("Proxmox VE web interface on %1", {name.text()}),
                             noTools, [url = *page] { QDesktopServices::openUrl(url); },

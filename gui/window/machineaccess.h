@@ -28,6 +28,8 @@ public:
 
     QList<ToolOffer> offersFor(const Subject &subject); // for a guest, includes its node's tools
     QList<ToolOffer> allOffers();
+    ToolOffer terminalOffer(const Core::NodeName &machine);
+    ToolOffer sensorsOffer(const Core::NodeName &node);
     void fillWithLogs(QMenu &menu); // adds the logs of every machine
     void showBundle(); // shows the diagnostic bundle and offers to save it
     // Closes the cluster's views immediately, before its connections are closed.

@@ -22,6 +22,7 @@
 #include "gui/window/connectionbar.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/menucorner.h"
+#include "gui/window/nodespage.h"
 #include "gui/window/pagetabs.h"
 #include "gui/window/panel.h"
 #include "gui/window/rolemenu.h"
@@ -58,7 +59,7 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
       m_menus(new ActionMenus(theme, m_clusters, *m_center, *m_machines, journal().model(),
                               *m_actions, *this)),
       m_commands(new WindowCommands(*this, *m_menus, *m_machines)),
-      m_pages(new QStackedWidget(this)), m_welcome(new WelcomePage(this)),
+      m_pages(new QStackedWidget(this)), m_welcome(new WelcomePage(theme, this)),
       m_allClusters(new AllClustersPage(theme, m_clusters, this)),
       m_connections(new ConnectionBar(this)), m_roles(new RoleMenu(*m_center, m_clusters, this)),
       m_corner(new MenuCorner(*m_actions, *m_roles, *menuBar())), m_selected(new QMenu(this)),
@@ -71,6 +72,7 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
     connectClusterList();
     connectParts();
     connectSelectionSignals();
+    connectNodesPage();
     whenLanguageChanges(this, [this] { retranslate(); });
     setCurrentCluster({});
 }
@@ -93,6 +95,7 @@ void MainWindow::buildFrame()
     actions->insertMenu(m_actions->action(ActionId::Reconnect), m_selected);
     actions->addSeparator();
     actions->addMenu(m_roles);
+    connect(actions, &QMenu::aboutToShow, m_commands, &WindowCommands::updateDisabledReasons);
 }
 
 GoalStrip *MainWindow::addGoalStrip()
@@ -135,8 +138,6 @@ void MainWindow::connectParts()
     connect(logs, &QMenu::aboutToShow, this, [this, logs] { m_machines->fillWithLogs(*logs); });
     connect(m_sidebar, &Sidebar::panelChosen, this, &MainWindow::showPanel);
     connect(m_actions, &WindowActions::refused, m_whyNotice, &WhyNotice::showRefusal);
-    connect(m_welcome, &WelcomePage::addClusterRequested, m_actions->action(ActionId::AddCluster),
-            &QAction::trigger);
     connect(m_welcome, &WelcomePage::officeTrainingRequested,
             m_actions->action(ActionId::OpenOfficeTraining), &QAction::trigger);
     connect(m_welcome, &WelcomePage::trainingRequested, m_actions->action(ActionId::OpenTraining),
@@ -192,6 +193,27 @@ void MainWindow::connectSelectionSignals()
     connect(&topology(), &TopologyPanel::whatIfChanged, this, &MainWindow::refreshForSelection);
 }
 
+void MainWindow::connectNodesPage()
+{
+    const NodesPage *nodes = &m_page->nodes();
+    connect(nodes, &NodesPage::menuRequested, this, [this](const Subject &of, const QPoint &at) {
+        m_selection.select(of); // for Reconnect and the other commands of the window
+        m_menus->open(of, at);
+    });
+    const auto open = [this](const ToolOffer &tool) {
+        if (!tool.disabledReason.isEmpty())
+            m_whyNotice->showRefusal(Core::rendered(tool.title), tool.disabledReason);
+        else if (tool.open)
+            tool.open();
+    };
+    connect(nodes, &NodesPage::logRequested, this, [this, open](const Core::NodeName &node) {
+        open(m_machines->offersFor(machineSubject(node)).value(0));
+    });
+    connect(nodes, &NodesPage::sensorsRequested, this,
+            [this, open](const Core::NodeName &node) { open(m_machines->sensorsOffer(node)); });
+    connect(nodes, &NodesPage::shown, this, &MainWindow::refreshForSelection);
+}
+
 // ---- clusters
 
 ClusterSource *MainWindow::source() const
@@ -211,6 +233,7 @@ void MainWindow::setCurrentCluster(const QString &name)
     if (!same) {
         topology().setWhatIf(false);
         m_selection.select({});
+        m_page->updatePageTitles();
         emit currentClusterChanged(now);
     }
     configurations().setCurrent(now);
@@ -277,6 +300,7 @@ void MainWindow::refreshForSelection()
         m_menus->fill(inspector(), m_selection.subject());
     for (RowButtons *buttons : std::as_const(m_rowButtons))
         m_menus->fill(*buttons, m_selection.subject());
+    m_page->nodes().setActions([this](const Subject &of) { return m_menus->machineActions(of); });
     m_menus->fill(topology().scene());
     m_page->showFacts();
 }

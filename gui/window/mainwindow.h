@@ -97,6 +97,7 @@ private:
     void connectClusterList();
     void connectParts();
     void connectSelectionSignals(); // the actions for the selected subject
+    void connectNodesPage();
     void retranslate();
     void refresh(); // updates the window from the current cluster's view
     void refreshConnections();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/allclusterspage.h"
 #include "gui/window/configurations.h"
+#include "gui/window/connectionbar.h"
 #include "gui/window/machineaccess.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/pagetabs.h"
@@ -9,6 +10,7 @@
 #include "gui/window/welcomepage.h"
 
 #include <QStackedWidget>
+#include <QTimer>
 
 namespace Gui
 {
@@ -64,11 +66,21 @@ void MainWindow::showCurrentPage()
         m_pages->setCurrentWidget(m_allClusters);
     else
         m_pages->setCurrentWidget(m_welcome);
+    // Later, because a cluster may replace the welcome page before the window is shown.
+    QTimer::singleShot(0, m_welcome, [this] {
+        if (m_welcome->isVisible())
+            m_welcome->setFocus();
+    });
 }
 
 void MainWindow::refreshSidebar()
 {
-    m_sidebar->setClusters(m_allClusters->sidebarEntries(), currentCluster());
+    const QList<SidebarEntry> clusters = m_allClusters->sidebarEntries();
+    m_sidebar->setClusters(clusters, currentCluster());
+    // Without a cluster, the welcome page has no empty frame around it.
+    m_sidebar->setVisible(!clusters.isEmpty());
+    m_connections->setVisible(!clusters.isEmpty());
+    m_actions->setClusterMenusVisible(!clusters.isEmpty());
     m_page->tabs().refresh(*m_sidebar);
 }
 } // namespace Gui

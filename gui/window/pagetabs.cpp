@@ -4,6 +4,7 @@
 
 #include "gui/base/switcher.h"
 #include "gui/base/widgets.h"
+#include "gui/setup/setupstatus.h"
 #include "gui/window/openclusters.h"
 #include "gui/window/pagestack.h"
 #include "gui/window/panel.h"
@@ -16,12 +17,14 @@ namespace Gui
 {
 namespace
 {
-
-bool isOffered(const Panel &panel, const OpenClusters &clusters)
+bool isOffered(const Panel &panel, const OpenClusters &clusters, const QString &current)
 {
     const OpenCluster *cluster = clusters.current();
-    return cluster && (!panel.isTraining() || clusters.isTraining())
-        && (!panel.isSetup() || cluster->setup()) && panel.appliesTo(cluster->view);
+    if (!cluster)
+        return false;
+    if (panel.isSetup())
+        return cluster->setup() && (panel.id == current || isSetupUnfinished(*cluster->setup()));
+    return (!panel.isTraining() || clusters.isTraining()) && panel.appliesTo(cluster->view);
 }
 } // namespace
 
@@ -43,7 +46,7 @@ void PageTabs::refresh(Sidebar &sidebar)
     QStringList titles;
     m_ids.clear();
     for (const Panel &panel : Panel::all()) {
-        if (!isOffered(panel, m_clusters))
+        if (!isOffered(panel, m_clusters, current))
             continue;
         const OpenCluster &cluster = *m_clusters.current();
         if (panel.pageId() == current) {

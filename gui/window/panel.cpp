@@ -12,8 +12,6 @@
 #include "gui/setup/setupstatus.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/guestmodel.h"
-#include "gui/tables/nodemodel.h"
-#include "gui/tables/powermodel.h"
 
 #include <cmath>
 
@@ -128,26 +126,11 @@ QList<Panel> PanelList::clusterPages()
          .icon = "replication",
          .badge = replicationBadge},
         {.id = QStringLiteral("nodes"),
-         .title = QT_TR_NOOP("Machines"),
-         .inMenu = QT_TR_NOOP("&Machines"),
+         .title = QT_TR_NOOP("Nodes and power"),
+         .inMenu = QT_TR_NOOP("Nodes and &power"),
          .keys = "Ctrl+6",
          .icon = "node",
-         .inspects = true,
-         .table = {createRowModel<NodeModel>,
-                   QT_TR_NOOP("No machines.\nEdit the cluster to add its nodes."), NodeModel::State,
-                   SubjectKind::Machine},
-         .pageTitle = QT_TR_NOOP("Nodes and power")},
-        {.id = QStringLiteral("power"),
-         .title = QT_TR_NOOP("Power and fencing"),
-         .inMenu = QT_TR_NOOP("&Power and fencing"),
-         .keys = "Ctrl+Shift+W",
-         .icon = "power",
-         .inspects = true,
-         .table = {createRowModel<PowerModel>,
-                   QT_TR_NOOP("No BMC has been checked.\nBMC addresses come from the fencing "
-                              "configuration. To add one yourself, edit the cluster."),
-                   PowerModel::Error, SubjectKind::Machine},
-         .tabOf = "nodes"},
+         .inspects = true},
     };
 }
 
@@ -245,15 +228,12 @@ QString Panel::of(const Subject &subject)
 {
     switch (subject.kind) {
     case SubjectKind::Machine:
+    case SubjectKind::Link:
         return QStringLiteral("nodes");
     case SubjectKind::Guest:
         return QStringLiteral("guests");
     case SubjectKind::Resource:
         return QStringLiteral("replication");
-    case SubjectKind::Link:
-        return subject.id.startsWith(QString::number(int(Core::LinkKind::Ipmi)))
-            ? QStringLiteral("power")
-            : QStringLiteral("nodes");
     case SubjectKind::Verdict:
         return QStringLiteral("diagnosis");
     case SubjectKind::Nothing:

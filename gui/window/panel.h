@@ -44,7 +44,7 @@ struct Panel {
     bool appliesTo(const ClusterView &view) const; // depends on the cluster type
     QString pageId() const { return tabOf ? QString::fromLatin1(tabOf) : id; }
     bool isTraining() const { return id == u"training"; } // shown only for the training cluster
-    // Shown only if OpenCluster::setup() is not null.
+    // Listed only while it is unfinished or open. The Cluster menu always has it.
     bool isSetup() const { return id == u"setup"; }
 
     static const QList<Panel> &all(); // in the order of the navigation, the overview first

@@ -10,7 +10,8 @@ class QPushButton;
 
 namespace Gui
 {
-// The common actions on the selected row of a table, and a menu with the others.
+// The common actions on a machine or on the selected row of a table, and a menu with all of them.
+// The last buttons are hidden where the width is short.
 class RowButtons : public QWidget
 {
     Q_OBJECT
@@ -19,11 +20,18 @@ public:
 
     SubjectKind kind() const { return m_kind; }
     void setRowActions(const QList<InspectorAction> &actions); // empty if no row is selected
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
 
 signals:
     void contextMenuRequested(const QPoint &at); // `at` is a global position
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    void showButtonsThatFit();
+
     const SubjectKind m_kind;
     QList<InspectorAction> m_actions;
     QList<QPushButton *> m_buttons; // reused, so that one keeps the focus

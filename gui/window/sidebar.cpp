@@ -8,6 +8,7 @@
 #include "gui/base/tabular.h"
 #include "gui/base/widgets.h"
 
+#include <QLabel>
 #include <QListWidget>
 #include <QStyledItemDelegate>
 
@@ -18,6 +19,7 @@ namespace
 enum Role { IdRole = Qt::UserRole, BadgeRole, ToneOfRole, IconRole };
 constexpr int rowHeight = 32;
 constexpr int iconSize = 16;
+constexpr int currentIndent = 16;
 
 class EntryDelegate : public QStyledItemDelegate
 {
@@ -28,7 +30,7 @@ public:
 
     QSize sizeHint(const QStyleOptionViewItem &, const QModelIndex &) const override
     {
-        return {160, rowHeight};
+        return {160, m_theme.scaled(rowHeight)};
     }
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -115,12 +117,15 @@ void fill(QListWidget &list, const QList<SidebarEntry> &entries, const QString &
 
 Sidebar::Sidebar(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_clusters(list(QStringLiteral("clusters"))),
-      m_panels(list(QStringLiteral("panelList")))
+      m_current(textLabel({}, "section")), m_panels(list(QStringLiteral("panelList")))
 {
     setObjectName(QStringLiteral("sidebar"));
     setAttribute(Qt::WA_StyledBackground);
-    setFixedWidth(188);
-    setLayout(vbox({m_clusters, {m_panels, 1}}, 12, {0, 10, 1, 8}));
+    setFixedWidth(theme.scaled(188));
+    m_current->setObjectName(QStringLiteral("currentCluster"));
+    m_current->setWordWrap(false);
+    m_current->setIndent(currentIndent);
+    setLayout(vbox({m_clusters, {vbox({m_current, {m_panels, 1}}, 4), 1}}, 12, {0, 10, 1, 8}));
     connect(m_clusters, &QListWidget::currentItemChanged, this, [this](QListWidgetItem *item) {
         if (item)
             emit clusterChosen(item->data(IdRole).toString());
@@ -157,10 +162,16 @@ QListWidget *Sidebar::list(const QString &name)
 
 void Sidebar::setClusters(const QList<SidebarEntry> &clusters, const QString &current)
 {
+    const int before = m_clusters->currentRow();
     fill(*m_clusters, clusters, current);
     const qsizetype mostRows = current.isEmpty() ? 15 : 6; // a current cluster has its pages below
-    m_clusters->setFixedHeight(rowHeight * int(std::clamp<qsizetype>(clusters.size(), 1, mostRows))
-                               + 2);
+    m_clusters->setFixedHeight(
+        m_theme.scaled(rowHeight) * int(std::clamp<qsizetype>(clusters.size(), 1, mostRows)) + 2);
+    if (m_clusters->currentRow() != before)
+        m_clusters->scrollToItem(m_clusters->currentItem());
+    const QFontMetrics metrics(m_theme.font(TextSize::Small, true));
+    m_current->setText(metrics.elidedText(current, Qt::ElideMiddle, width() - 2 * currentIndent));
+    m_current->setVisible(clusters.size() > 1 && !current.isEmpty());
 }
 
 void Sidebar::setPanels(const QList<SidebarEntry> &panels, const QString &current)

@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QLabel;
 class QListWidget;
 
 namespace Gui
@@ -37,6 +38,7 @@ private:
 
     const Theme &m_theme;
     QListWidget *m_clusters;
+    QLabel *m_current; // names the cluster above its pages, because the list may have scrolled
     QListWidget *m_panels;
 };
 } // namespace Gui

@@ -5,19 +5,22 @@
 #include <QWidget>
 
 class QAction;
-class QBoxLayout;
 class QLabel;
+class QLineEdit;
 class QListWidget;
-class QPushButton;
 
 namespace Gui
 {
-// Offers to open a training cluster, add a real one or set one up, and lists the known clusters.
+class StartCard;
+class Theme;
+
+// Asks for the address of a node. It also offers to set up a cluster or to open a training cluster,
+// and lists the known clusters.
 class WelcomePage : public QWidget
 {
     Q_OBJECT
 public:
-    explicit WelcomePage(QWidget *parent = nullptr);
+    explicit WelcomePage(const Theme &theme, QWidget *parent = nullptr);
     // Profile files; shown by their base name, opened by double click or Enter. Each has a menu.
     void setClusters(const QStringList &files);
     // Describes the replacement for each training cluster where it cannot run; empty if it can.
@@ -26,27 +29,23 @@ public:
 signals:
     void officeTrainingRequested();
     void trainingRequested();
-    void addClusterRequested();
+    void connectRequested(const QString &address); // as typed; may be empty
     void setupRequested();
     void clusterRequested(const QString &file);
     void changeRequested(const QString &file);
     void forgetRequested(const QString &file);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
+    QLayout *makeHeading();
+    QWidget *makeConnectCard();
+    void connectKnownClusters();
     void retranslate();
-    QPushButton *addStartOption(QBoxLayout *column, QLabel *&caption, const QString &icon);
 
-    QPushButton *m_office;
-    QLabel *m_officeText = nullptr;
-    QPushButton *m_training;
-    QLabel *m_trainingText = nullptr;
-    QPushButton *m_add;
-    QLabel *m_addText = nullptr;
-    QPushButton *m_setUp;
-    QLabel *m_setUpText = nullptr;
+    const Theme &m_theme;
+    QLineEdit *m_address;
+    StartCard *m_setUp;
+    StartCard *m_office;
+    StartCard *m_training;
     QLabel *m_knownTitle;
     QListWidget *m_known;
     QList<QAction *> m_knownActions; // open, change, forget

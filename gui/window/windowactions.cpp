@@ -70,6 +70,7 @@ public:
         {ActionId::SplitBrain, 2, QT_TR_NOOP("Repair a split &brain…"), "Ctrl+B", true},
         {ActionId::ReplaceDisk, 2, QT_TR_NOOP("Replace a failed &disk…"), ""},
         {ActionId::ReplaceQuorumServer, 2, QT_TR_NOOP("Replace the &quorum server…"), ""},
+        {ActionId::ActivateConfiguration, 2, QT_TR_NOOP("&Activate the configuration…"), ""},
         {ActionId::CurrentTask, 2, QT_TR_NOOP("Show the current &task"), "Ctrl+J", true},
         {ActionId::NextCluster, 3, QT_TR_NOOP("&Next cluster"), "Ctrl+Tab", true},
         {ActionId::Palette, 4, QT_TR_NOOP("&Find a command…"), "Ctrl+K"},
@@ -83,10 +84,18 @@ public:
 
 QList<Spec> allSpecs()
 {
-    QList<Spec> all;
-    for (const Panel &panel : Panel::all())
-        all << Spec{actionOfPanel(panel.id), 3, panel.inMenu, panel.keys, false, "Gui::Panel"};
-    all << QList<Spec>(std::begin(Table::specs), std::end(Table::specs));
+    QList<Spec> all(std::begin(Table::specs), std::end(Table::specs));
+    QList<Spec> pages;
+    for (const Panel &panel : Panel::all()) {
+        Spec page{actionOfPanel(panel.id), 3, panel.inMenu, panel.keys, false, "Gui::Panel"};
+        if (panel.isSetup()) {
+            page.menu = 0;
+            all.insert(std::ranges::find(all, ActionId::ForgetCluster, &Spec::id), page);
+        } else {
+            pages << page;
+        }
+    }
+    all = pages + all;
     std::stable_sort(all.begin(), all.end(),
                      [](const Spec &a, const Spec &b) { return a.menu < b.menu; });
     return all;
@@ -153,6 +162,12 @@ void WindowActions::fill(QMenuBar &bar)
             menu->addSeparator();
         menu->addAction(action(spec.id));
     }
+}
+
+void WindowActions::setClusterMenusVisible(bool visible)
+{
+    for (const QMenu *menu : m_menus.mid(2, 2))
+        menu->menuAction()->setVisible(visible);
 }
 
 void WindowActions::setReason(ActionId id, const QString &disabledReason)

@@ -52,6 +52,7 @@ enum class ActionId : quint8 {
     SplitBrain,
     ReplaceDisk,
     ReplaceQuorumServer,
+    ActivateConfiguration,
     CurrentTask,
     NextCluster,
     Palette,
@@ -80,6 +81,7 @@ public:
     }
     void run(ActionId id); // emits refused() if the action is disabled
     void fill(QMenuBar &bar);
+    void setClusterMenusVisible(bool visible); // Actions and Go
     QMenu *actionMenu() const { return m_menus.value(2); } // the cluster actions
     // Disables the action and shows the reason as its tooltip. An empty reason enables it.
     void setReason(ActionId id, const QString &disabledReason);

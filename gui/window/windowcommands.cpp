@@ -9,6 +9,7 @@
 #include "core/store/recordingfolder.h"
 #include "gui/base/openbox.h"
 #include "gui/base/svgdrawing.h"
+#include "gui/configuration/confpanel.h"
 #include "gui/help/aboutdialog.h"
 #include "gui/help/manual.h"
 #include "gui/help/programlogview.h"
@@ -107,12 +108,17 @@ void WindowCommands::connectSelectionCommands()
             m_window.showPanel(QStringLiteral("setup"));
             m_window.page().setup().showStage(stage);
         });
+    m_actions.on(ActionId::ActivateConfiguration, m_window, [this] {
+        m_window.showPanel(QStringLiteral("configuration"));
+        m_window.configuration()->activate();
+    });
     m_actions.on(ActionId::CurrentTask, m_window.actionCenter(), &ActionCenter::showCurrentTask);
     m_actions.on(ActionId::Palette, *this, &WindowCommands::openPalette);
 }
 
 void WindowCommands::openPalette()
 {
+    updateDisabledReasons(); // a draft changes without a new snapshot
     auto *palette = new CommandPalette(m_actions.paletteEntries(), &m_window);
     palette->addEntries(m_window.allClusters().paletteEntries(palette));
     palette->setWindowModality(Qt::WindowModal); // its entries belong to the current cluster
@@ -261,6 +267,10 @@ void WindowCommands::updateDisabledReasons() const
     m_actions.setReason(ActionId::Reconnect, reconnectDisabledReason());
     for (const auto &[id, kind] : verbs)
         m_actions.setReason(id, m_menus.disabledReason(kind, subject));
+    const ConfPanel *draft = m_window.configuration();
+    m_actions.setReason(ActionId::ActivateConfiguration,
+                        draft ? draft->activationDisabledReason()
+                              : OpenClusters::noClusterMessage());
     m_actions.setReason(ActionId::SplitBrain, m_menus.repairDisabledReason());
     for (const auto &[id, stage] : replacementStages)
         m_actions.setReason(id, replacementDisabledReason(id, m_window.clusters()));

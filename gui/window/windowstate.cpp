@@ -66,6 +66,8 @@ WindowState parseWindowState(const QByteArray &text)
     const QJsonObject object = QJsonDocument::fromJson(text).object();
     WindowState state;
     state.panel = object.value(panelKey).toString();
+    if (state.panel == u"power") // a tab of the nodes in release 1.1
+        state.panel = QStringLiteral("nodes");
     const int kind = object.value(kindKey).toInt();
     if (kind > int(SubjectKind::Nothing) && kind <= int(SubjectKind::Verdict))
         state.selected = {SubjectKind(kind), object.value(idKey).toString()};

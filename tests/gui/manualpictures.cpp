@@ -184,8 +184,7 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     for (const char *page : {"events", "failover", "journal"})
         savePage(window, folder, page);
     savePage(window, folder, "guests", Gui::guestSubject(100));
-    for (const char *page : {"nodes", "power"})
-        savePage(window, folder, page, Gui::machineSubject(SampleCluster::node(2)));
+    savePage(window, folder, "nodes");
     paintExercise(window, folder);
 }
 

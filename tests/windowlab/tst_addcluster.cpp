@@ -15,7 +15,6 @@
 #include <QFile>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QSpinBox>
 
 #include <algorithm>
 
@@ -118,13 +117,10 @@ void TstAddCluster::cleanup()
 
 void TstAddCluster::typeFirstNode()
 {
-    button(m_window->welcome(), u"Add an existing cluster"_s)->click();
-    auto *dialog = findVisibleChild<ClusterDialog>(*m_window);
-    QVERIFY(dialog);
-    QTest::keyClicks(field(*dialog, u"Address of one node"_s), u"127.0.0.1"_s);
-    auto *port = dialog->findChild<QSpinBox *>();
-    port->selectAll();
-    QTest::keyClicks(port, QString::number(m_servers[u"node1"_s]->port()));
+    QLineEdit *address = field(m_window->welcome(), u"Address or SSH alias of one node"_s);
+    QTRY_VERIFY(address->hasFocus());
+    QTest::keyClicks(address, u"127.0.0.1:%1"_s.arg(m_servers[u"node1"_s]->port()));
+    QTest::keyClick(address, Qt::Key_Return);
 }
 
 void TstAddCluster::reviewAddresses()
@@ -143,6 +139,12 @@ void TstAddCluster::reviewAddresses()
 
 void TstAddCluster::answerOpenPrompt()
 {
+    QVERIFY(std::ranges::count_if(m_window->findChildren<QDialog *>(),
+                                  [](QDialog *dialog) {
+                                      return dialog->isVisible()
+                                          && !qobject_cast<ClusterDialog *>(dialog);
+                                  })
+            <= 1);
     if (auto *asked = findVisibleChild<HostKeyPrompt>(*m_window)) {
         m_keysTrusted << asked->question().port;
         button(*asked, u"Trust and connect"_s)->click();
@@ -165,7 +167,6 @@ bool TstAddCluster::nodeIsGood(const QString &name) const
 void TstAddCluster::addsAClusterFromOneNodeAddress()
 {
     typeFirstNode();
-    button(*findVisibleChild<ClusterDialog>(*m_window), u"Connect"_s)->click();
     QVERIFY(within([this] { return findVisibleChild<HostKeyPrompt>(*m_window) != nullptr; }));
     QCOMPARE(findVisibleChild<HostKeyPrompt>(*m_window)->question().port,
              m_servers[u"node1"_s]->port());

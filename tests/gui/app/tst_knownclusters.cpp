@@ -10,6 +10,7 @@
 #include <QApplication>
 #include <QFile>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTest>
@@ -48,7 +49,7 @@ struct Desk {
     void press(const QWidget &dialog, const QString &text) const
     {
         for (QPushButton *button : dialog.findChildren<QPushButton *>()) {
-            if (button->text().remove(u'&') == text)
+            if (button->text().remove(u'&') == text || button->accessibleName() == text)
                 return button->click();
         }
         QFAIL(qPrintable(text));
@@ -82,10 +83,28 @@ private slots:
         QCOMPARE(snapshot->machines.value(node1).address, u"localhost"_s);
     }
 
+    void theWelcomePageConnectsOnlyToAValidAddress()
+    {
+        const Desk desk;
+        auto *address = desk.window->welcome().findChild<QLineEdit *>();
+        const auto isDiscovering = [&](const QString &typed) {
+            address->setText(typed);
+            QTest::keyClick(address, Qt::Key_Return);
+            const std::unique_ptr<ClusterDialog> dialog(desk.window->findChild<ClusterDialog *>());
+            return std::ranges::any_of(dialog->findChildren<QLabel *>(), [](const QLabel *label) {
+                return label->isVisible()
+                    && label->text().startsWith(u"Discovering the cluster from 127.0.0.1 (port 1)");
+            });
+        };
+        QVERIFY(!isDiscovering({}));
+        QVERIFY(!isDiscovering(u"two words"_s));
+        QVERIFY(isDiscovering(u" admin@127.0.0.1:1 "_s));
+    }
+
     void theWelcomePageStartsASetup()
     {
         const Desk desk;
-        desk.press(desk.window->welcome(), u"Set up two new servers…"_s);
+        desk.press(desk.window->welcome(), u"Set up two new servers"_s);
         const auto *dialog = desk.window->findChild<ClusterDialog *>();
         QVERIFY(dialog);
         QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel *>(), [](const QLabel *label) {

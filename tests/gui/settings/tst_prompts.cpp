@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/certificatefingerprint.h"
+#include "gui/app/promptqueue.h"
 #include "gui/settings/prompts.h"
 #include "tests/testmain.h"
 
@@ -27,6 +28,7 @@ private slots:
     void theServersMessageIsShown();
     void secretIsSubmittedOnceAndWiped();
     void cancellingAlsoSendsAnAnswer();
+    void promptsOpenOneAtATimeAndNameTheirCluster();
 };
 
 static HostKeyQuestion hostKey()
@@ -172,6 +174,28 @@ void TstPrompts::cancellingAlsoSendsAnAnswer()
     prompt.open();
     prompt.reject();
     QCOMPARE(times, 1);
+}
+
+void TstPrompts::promptsOpenOneAtATimeAndNameTheirCluster()
+{
+    QWidget window;
+    window.show();
+    PromptQueue queue;
+    QList<SecretPrompt *> prompts;
+    for (int i = 0; i < 4; ++i) {
+        prompts << new SecretPrompt(secret(), &window);
+        addClusterHeading(*prompts.last(), QStringLiteral("lyon"));
+        queue.present(prompts.last());
+    }
+    QVERIFY(prompts[0]->isVisible() && !prompts[1]->isVisible());
+    QCOMPARE(prompts[0]->accessibleDescription(), QStringLiteral("Cluster lyon"));
+    delete prompts[1]; // its cluster was closed
+    QTest::keyClick(prompts[0], Qt::Key_Escape);
+    QTRY_VERIFY(prompts[2]->isVisible());
+    QVERIFY(!prompts[3]->isVisible());
+    QTRY_VERIFY(prompts[2]->findChild<QLineEdit *>()->hasFocus());
+    delete prompts[2];
+    QTRY_VERIFY(prompts[3]->isVisible());
 }
 
 BINOME_TEST(TstPrompts)

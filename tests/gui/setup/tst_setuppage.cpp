@@ -17,6 +17,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMenuBar>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -75,6 +76,20 @@ private slots:
         desk.machines.moment = "cluster";
         desk.check();
         QVERIFY(desk.part<QListWidget>("stages").currentItem()->text().startsWith(u"Fencing"));
+    }
+
+    void aFinishedSetupLeavesTheSidebar()
+    {
+        SetupDesk desk("installed");
+        desk.window.showPanel(u"guests"_s);
+        QVERIFY(desk.listsSetup());
+        desk.machines.moment = "complete";
+        desk.check();
+        QVERIFY(!desk.listsSetup());
+        QAction *open = desk.window.actions().action(actionOfPanel(u"setup"_s));
+        QVERIFY(desk.window.menuBar()->actions().first()->menu()->actions().contains(open));
+        open->trigger();
+        QVERIFY(desk.listsSetup());
     }
 
     void aChoiceShowsItsDefaultAndSavesItsValue()

@@ -5,6 +5,7 @@
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pve/pvestack.h"
 #include "core/stack/stacks.h"
+#include "gui/inspector/cardfacts.h"
 #include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/problems/problemwords.h"
@@ -12,12 +13,8 @@
 #include "gui/replication/policymodel.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/guestmodel.h"
-#include "gui/tables/nodemodel.h"
-#include "gui/tables/powermodel.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
-#include "tests/unit/pacemakerpair.h"
-#include "tests/unit/pvepair.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
@@ -43,19 +40,6 @@ void feed(RowModel &model, const Core::ClusterSnapshot &snapshot)
     const SampleCluster::Source source(snapshot);
     model.show(viewOf(source.snapshot()), source);
 }
-
-// A source in which every probe took the same time.
-class TimedSource : public SampleCluster::Source
-{
-public:
-    using SampleCluster::Source::Source;
-    Core::ProbeResult evidence(const Core::EvidenceRef &ref) const override
-    {
-        Core::ProbeResult result = SampleCluster::Source::evidence(ref);
-        result.duration = std::chrono::milliseconds(240);
-        return result;
-    }
-};
 
 using Make = std::shared_ptr<RowModel> (*)();
 template <typename M> std::shared_ptr<RowModel> make()
@@ -87,11 +71,9 @@ private slots:
     void everyModelPassesTheModelTesterDuringFailures_data()
     {
         QTest::addColumn<Make>("model");
-        QTest::newRow("nodes") << Make(make<NodeModel>);
         QTest::newRow("guests") << Make(make<GuestModel>);
         QTest::newRow("replication") << Make(make<DrbdModel>);
         QTest::newRow("policies") << Make(make<PolicyModel>);
-        QTest::newRow("power") << Make(make<PowerModel>);
     }
 
     void everyModelPassesTheModelTesterDuringFailures()
@@ -208,70 +190,16 @@ private slots:
 
     void aSilentNodeIsAWarningUntilTheClusterDropsIt()
     {
-        NodeModel model;
-        feed(model, SampleCluster::silentNode2());
-        QCOMPARE(Tone(model.index(1, 1).data(ToneRole).toInt()), Tone::Warning);
-    }
-
-    void anUnreachableNodeShowsNoOldVotesOrUptime()
-    {
-        NodeModel model;
-        feed(model, SampleCluster::silentNode2());
-        QVERIFY(model.index(0, NodeModel::Votes).data().toString().contains(u'/'));
-        QCOMPARE(model.index(1, NodeModel::Uptime).data().toString(), QString());
-        QVERIFY(!model.index(1, NodeModel::Votes).data().toString().contains(u'/'));
-    }
-
-    void aMachineShowsItsMaintenance()
-    {
-        Testing::PvePair pair;
-        pair.maintenanceOf = "pve2";
-        NodeModel model;
-        const auto cell = [&model](const Core::NodeName &node, int column) {
-            return model.rows().at(model.rowOf(machineSubject(node))).cells.at(column);
-        };
-        feed(model, pair.snapshot());
-        QCOMPARE(cell(Testing::pve1, NodeModel::State).text, QStringLiteral("Online"));
-        QCOMPARE(cell(Testing::pve2, NodeModel::State).text, QStringLiteral("In maintenance"));
-        QCOMPARE(cell(Testing::pve2, NodeModel::State).tone, Tone::Warning);
-
-        const auto withSecondNode = [](const QByteArray &modes) {
-            const QByteArray node = "name=\"n2\" id=\"2\" online=\"true\" ";
-            const QByteArray usual
-                = "standby=\"false\" standby_onfail=\"false\" maintenance=\"false\"";
-            return PacemakerPair::Outputs().replace(node + usual, node + modes).snapshot();
-        };
-        feed(model,
-             withSecondNode("standby=\"true\" standby_onfail=\"false\" maintenance=\"false\""));
-        QCOMPARE(cell(PacemakerPair::n2, NodeModel::State).text, QStringLiteral("In standby"));
-        feed(model,
-             withSecondNode("standby=\"false\" standby_onfail=\"false\" maintenance=\"true\""));
-        QCOMPARE(cell(PacemakerPair::n2, NodeModel::State).text, QStringLiteral("In maintenance"));
-        feed(model,
-             PacemakerPair::Outputs()
-                 .replace("maintenance-mode=\"false\"", "maintenance-mode=\"true\"")
-                 .snapshot());
-        QCOMPARE(cell(PacemakerPair::n2, NodeModel::HaManager).text,
-                 QStringLiteral("maintenance mode"));
-    }
-
-    void aBmcShowsItsResponseTime()
-    {
-        Core::ClusterSnapshot snapshot = SampleCluster::healthy();
-        auto &silent = snapshot.machines[SampleCluster::node(2)].bmc[Core::Workstation()];
-        silent.error = Core::Error{Core::ErrorKind::Unreachable, Core::message("silent"), {}};
-        const TimedSource source(snapshot);
-        PowerModel model;
-        model.show(viewOf(source.snapshot()), source);
-        QCOMPARE(model.index(0, PowerModel::Latency).data().toString(), QStringLiteral("240 ms"));
-        QCOMPARE(model.index(1, PowerModel::Latency).data().toString(), QString());
+        const SampleCluster::Source source(SampleCluster::silentNode2());
+        QCOMPARE(allCards(viewOf(source.snapshot()), source).last().tone, Tone::Warning);
     }
 
     void theAccessibleTextIncludesTheTone()
     {
-        NodeModel model;
+        GuestModel model;
         feed(model, SampleCluster::healthy());
-        const QString read = model.index(0, 1).data(Qt::AccessibleTextRole).toString();
+        const QString read
+            = model.index(0, GuestModel::State).data(Qt::AccessibleTextRole).toString();
         QVERIFY2(read.contains(toneDisplayName(Tone::Ok)), qPrintable(read));
     }
 

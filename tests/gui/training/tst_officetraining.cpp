@@ -106,7 +106,10 @@ private slots:
         MainWindow window(theme);
         const QSignalSpy opened(window.actions().action(ActionId::OpenOfficeTraining),
                                 &QAction::triggered);
-        window.welcome().findChild<QPushButton *>()->click();
+        for (QPushButton *button : window.welcome().findChildren<QPushButton *>()) {
+            if (button->accessibleName() == u"Proxmox VE 9 with ZFS")
+                button->click();
+        }
         QCOMPARE(opened.size(), 1);
     }
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/base/theme.h"
 #include "gui/training/training.h"
 
 #include "core/collect/recording.h"
@@ -13,7 +14,6 @@
 #include "tests/testmain.h"
 
 #include <QFile>
-#include <QLabel>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
@@ -118,12 +118,11 @@ private slots:
 
     void theTrainingButtonDescribesWhatItOpens()
     {
-        WelcomePage page;
-        const auto *trainingButton = page.findChild<QPushButton *>();
+        const Theme theme;
+        WelcomePage page(theme);
         const QStringList live = captions(page);
         page.setTrainingFallback(u"A recording plays."_s, u"Another one plays."_s);
-        QVERIFY(trainingButton->isEnabled());
-        QCOMPARE(captions(page).first(2),
+        QCOMPARE(captions(page).last(2),
                  (QStringList{u"Another one plays."_s, u"A recording plays."_s}));
         page.setTrainingFallback({}, {});
         QCOMPARE(captions(page), live);
@@ -133,9 +132,9 @@ private:
     static QStringList captions(const WelcomePage &page)
     {
         QStringList texts;
-        for (const QLabel *label : page.findChildren<QLabel *>()) {
-            if (label->wordWrap())
-                texts << label->text();
+        for (const QPushButton *button : page.findChildren<QPushButton *>()) {
+            if (button->isEnabled())
+                texts << button->accessibleDescription();
         }
         return texts;
     }

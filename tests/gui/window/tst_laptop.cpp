@@ -262,7 +262,7 @@ private slots:
             if (page == u"guests")
                 window.selection().select(
                     guestSubject(window.clusters().current()->view.guests.first().id));
-            else if (page == u"nodes" || page == u"power")
+            else if (page == u"nodes")
                 window.selection().select(machineSubject(crowded.nodes().last()));
             faults << crowded.faultsOn(page, u"inspector"_s);
             QVERIFY2(window.inspector().isVisible(), qPrintable(page));

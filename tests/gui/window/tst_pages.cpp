@@ -4,14 +4,15 @@
 #include "gui/base/switcher.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
+#include "gui/window/allclusterspage.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/pagetabs.h"
-#include "gui/window/rowbuttons.h"
 #include "tests/gui/pveworkdaysource.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
 #include <QDockWidget>
+#include <QLabel>
 #include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
@@ -100,7 +101,7 @@ private slots:
             = laptop.window.findChild<QWidget *>(u"pageTabs"_s)->findChild<Switcher *>();
         tabs->findChild<QAbstractButton *>()->click();
         QCOMPARE(laptop.window.currentPanel(), u"events"_s);
-        laptop.trigger(actionOfPanel(u"power"_s));
+        laptop.trigger(actionOfPanel(u"nodes"_s));
         QCOMPARE(pages->currentItem()->text(), u"Nodes and power"_s);
     }
 
@@ -120,17 +121,17 @@ private slots:
         QVERIFY(button(u"Console"_s) && button(u"More…"_s)->isEnabled());
     }
 
-    void thePowerTabOffersTheActionsOfItsSelectedNode()
+    void theCurrentClusterIsNamedAmongTwenty()
     {
         Laptop laptop;
-        laptop.window.showPanel(u"power"_s);
-        laptop.window.selection().select(machineSubject(SampleCluster::node(2)));
-        const auto *row = laptop.page(u"power"_s).findChild<RowButtons *>();
-        QVERIFY(row);
-        QStringList texts;
-        for (const QPushButton *button : row->findChildren<QPushButton *>())
-            texts << button->text();
-        QVERIFY(texts.contains(u"Fence…"_s) && texts.contains(u"Cluster log"_s));
+        QMap<QString, QString> saved;
+        for (int i = 0; i < 20; ++i)
+            saved.insert(u"a%1"_s.arg(i), u"a%1.json"_s.arg(i));
+        laptop.window.allClusters().setSavedClusters(saved);
+        const auto *name = laptop.window.findChild<QLabel *>(u"currentCluster"_s);
+        QVERIFY(name->isVisible());
+        QCOMPARE(name->text(), u"pve-ha"_s);
+        QCOMPARE(laptop.page(u"guests"_s).windowTitle(), u"pve-ha — Guests"_s);
     }
 
     void activityOpensTheLogsOfEveryMachine()

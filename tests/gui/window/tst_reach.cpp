@@ -1,11 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/configuration/confpanel.h"
 #include "gui/help/aboutdialog.h"
 #include "gui/help/manual.h"
 #include "gui/help/programlogview.h"
 #include "gui/settings/clusterdialog.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/window/mainwindow.h"
+#include "tests/gui/confsource.h"
+#include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
@@ -19,6 +22,7 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScrollArea>
 #include <QSlider>
 #include <QTabBar>
 #include <QTemporaryDir>
@@ -49,7 +53,8 @@ bool isControl(const QWidget &widget)
         || qobject_cast<const QAbstractItemView *>(&widget)
         || qobject_cast<const QPlainTextEdit *>(&widget) || qobject_cast<const QTextEdit *>(&widget)
         || qobject_cast<const QSlider *>(&widget) || qobject_cast<const QTabBar *>(&widget)
-        || qobject_cast<const QGraphicsView *>(&widget);
+        || qobject_cast<const QGraphicsView *>(&widget)
+        || (qobject_cast<const QScrollArea *>(&widget) && widget.focusPolicy() != Qt::NoFocus);
 }
 
 QList<QWidget *> controlsOf(const QWidget &window)
@@ -193,6 +198,26 @@ private slots:
         desk.window.showPanel(u"guests"_s);
         QTest::keyClick(desk.window.focusWidget(), Qt::Key_Down);
         QCOMPARE(desk.window.selection().subject(), guestSubject(100));
+    }
+
+    void thePaletteActivatesTheDraft()
+    {
+        ConfSample::Source source;
+        FakeAction::Source actions;
+        Theme theme;
+        MainWindow window(theme);
+        window.addCluster(u"pve-ha"_s, source, &actions);
+        window.show();
+        window.showPanel(u"configuration"_s);
+        ConfPanel &panel = *window.configuration();
+        QTRY_VERIFY(panel.isOpen());
+        QVERIFY(!window.actions().action(ActionId::ActivateConfiguration)->isEnabled());
+        panel.setText(ConfSample::fenced(13).replace("10.9.0.2", "10.9.0.3"));
+        window.actions().run(ActionId::Palette);
+        auto *input = window.findChild<CommandPalette *>()->findChild<QLineEdit *>();
+        input->setText(u"activate"_s);
+        QTest::keyClick(input, Qt::Key_Return);
+        QVERIFY(window.actionCenter().sheet() && panel.review());
     }
 
     void everyPanelIsReachedByTab_data()

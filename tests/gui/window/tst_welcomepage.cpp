@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/base/theme.h"
 #include "gui/window/welcomepage.h"
 #include "tests/testmain.h"
 
@@ -19,7 +20,8 @@ private slots:
 
 void TstWelcomePage::listsTheKnownClusters()
 {
-    WelcomePage page;
+    const Theme theme;
+    WelcomePage page(theme);
     page.setClusters({QStringLiteral("/somewhere/pve-ha.json")});
     QSignalSpy requested(&page, &WelcomePage::clusterRequested);
     auto *list = page.findChild<QListWidget *>();

@@ -222,6 +222,7 @@ private slots:
         QCOMPARE(desk.window.currentCluster(), QString());
         QVERIFY(!desk.window.actions().action(ActionId::Refresh)->isEnabled());
         QVERIFY(!desk.window.topology().isVisible());
+        QVERIFY(!desk.window.findChild<QWidget *>(QStringLiteral("sidebar"))->isVisible());
     }
 
     void aLanguageChangeTranslatesEveryText()
