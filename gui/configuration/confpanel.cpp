@@ -344,6 +344,7 @@ void ConfPanel::updatePageTitles()
     for (const auto &title : std::as_const(m_titles))
         titles << title();
     m_switcher->setTexts(titles);
+    m_form->setAccessibleName(tr("Form"));
 }
 
 // The names depend on the cluster type, which is known from the first snapshot.

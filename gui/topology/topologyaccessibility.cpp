@@ -17,7 +17,8 @@ QString spokenNameOf(const QGraphicsObject *item)
     if (const auto *card = qobject_cast<const NodeItem *>(item))
         return Words::joined({card->facts().title, card->facts().word});
     if (const auto *link = qobject_cast<const LinkItem *>(item))
-        return Words::joined({Words::linkKind(link->facts().kind), link->facts().label});
+        return Words::joined({Words::linkKind(link->facts().kind), link->facts().a.text(),
+                              link->facts().b.text(), link->facts().label});
     if (const auto *button = qobject_cast<const ButtonItem *>(item))
         return Words::joined({button->facts().text, spokenNameOf(button->parentObject())});
     return {};
