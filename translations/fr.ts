@@ -29938,7 +29938,7 @@ Lancez la lecture ou déplacez le curseur.</translation>
     </message>
     <message>
         <source>Last: %1</source>
-        <translation>Dernière&#xa0;: %1</translation>
+        <translation>Le %1</translation>
     </message>
     <message>
         <source>Failed: %1</source>

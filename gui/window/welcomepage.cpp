@@ -56,7 +56,7 @@ public:
         : m_title(welcomeTitle(theme)), m_caption(welcomeCaption())
     {
         setLayout(hbox({{welcomeIcon(theme, icon, 24, &Tokens::link), 0, Qt::AlignTop},
-                        {vbox({m_title, {m_caption, 1}}, 3), 1}},
+                        {vbox({m_title, m_caption}, 3), 1}},
                        14, {18, 18, 18, 18}));
         setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
         m_caption->setAlignment(Qt::AlignLeft | Qt::AlignTop);

@@ -184,7 +184,10 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     for (const char *page : {"events", "failover", "journal"})
         savePage(window, folder, page);
     savePage(window, folder, "guests", Gui::guestSubject(100));
-    savePage(window, folder, "nodes");
+    window.resize(narrow + QSize(0, 160)); // the BMCs are the last rows
+    window.showPanel(QStringLiteral("nodes"));
+    save(*window.page().pages().page(QStringLiteral("nodes")), folder, QStringLiteral("machines"));
+    window.resize(narrow);
     paintExercise(window, folder);
 }
 

@@ -174,7 +174,7 @@ private slots:
         };
         const int plain = headerWidth(scenario);
         scenario.lastSeen = QDate(2027, 1, 1);
-        const QString badge = u"Dernière\u00a0: 01/01/2027"_s;
+        const QString badge = u"Le 01/01/2027"_s;
         QCOMPARE(headerWidth(scenario), plain + pillSize(desk.theme, badge).width());
     }
 

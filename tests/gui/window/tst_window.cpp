@@ -235,7 +235,7 @@ private slots:
         QEvent change(QEvent::LanguageChange);
         QApplication::sendEvent(&desk.window, &change);
         QCOMPARE(desk.window.page().pages().page(QStringLiteral("events"))->windowTitle(),
-                 QStringLiteral("Événements"));
+                 QStringLiteral("pve-ha — Événements"));
         QVERIFY(desk.node(2)->facts().lines.first().startsWith(QStringLiteral("Dernier contact")));
         QApplication::removeTranslator(&french);
     }
