@@ -763,6 +763,16 @@
     </message>
 </context>
 <context>
+    <name>Gui::NodeCells</name>
+    <message numerus="yes">
+        <source>%1 of %n vote(s)</source>
+        <translation>
+            <numerusform>%1 of %n vote</numerusform>
+            <numerusform>%1 of %n votes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::PlanText</name>
     <message numerus="yes">
         <source>%n guest(s) will be interrupted.</source>
@@ -935,16 +945,6 @@
         <translation>
             <numerusform>%n screenshot saved in %1</numerusform>
             <numerusform>%n screenshots saved in %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>Gui::NodeCells</name>
-    <message numerus="yes">
-        <source>%1 of %n vote(s)</source>
-        <translation>
-            <numerusform>%1 of %n vote</numerusform>
-            <numerusform>%1 of %n votes</numerusform>
         </translation>
     </message>
 </context>
