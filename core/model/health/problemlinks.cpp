@@ -144,6 +144,12 @@ bool followsFromGuest(const Problem &cause, const Problem &effect)
         && effect.kind != ProblemKind::LinkDown; // its remedy may protect the guest
 }
 
+bool followsFromNewerWrites(const Problem &writes, const Problem &effect)
+{
+    return effect.guest == writes.guest
+        && (isReplicaProblem(effect.kind) || effect.kind == ProblemKind::GuestCannotFailOver);
+}
+
 bool followsFromDownLink(const Problem &link, const Problem &effect)
 {
     const bool usesLink = isReplicaProblem(effect.kind) || effect.kind == ProblemKind::MoveFailing;
@@ -188,6 +194,9 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
         return followsFromNetworkLoss(cause, effect);
     case SystemDiskFull: // the probes need temporary files
     case SystemDiskReadOnly:
+    case QuorumNodeEligible:
+    case ServiceUnknown:
+    case DataUnknown:
         return effect.kind == FailoverUnknown;
     case ClusterUnreachable:
         return followsFromSilence(cause, effect);
@@ -219,8 +228,7 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
     case SavedCopy:
         return effect.kind == GuestDown && effect.guest == cause.guest;
     case NewerWrites:
-        return effect.guest == cause.guest
-            && (isReplicaProblem(effect.kind) || effect.kind == GuestCannotFailOver);
+        return followsFromNewerWrites(cause, effect);
     case LinkDown:
         return followsFromDownLink(cause, effect);
     case NodeHeld:
@@ -234,10 +242,6 @@ bool followsFromCause(const Problem &cause, const Problem &effect)
         return followsFromGuest(cause, effect);
     case JobUnfinished:
         return followsFromJob(cause, effect);
-    case QuorumNodeEligible:
-    case ServiceUnknown:
-    case DataUnknown:
-        return effect.kind == FailoverUnknown;
     case NoFailover: // unless the failover has another cause, which would hide these problems
         return cause.explainedBy.isEmpty() && reportsObstacleOf(cause, effect);
     default:
