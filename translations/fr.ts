@@ -24343,6 +24343,10 @@
         <source>Cannot run %1 on %2</source>
         <translation>Impossible d’exécuter %1 sur %2</translation>
     </message>
+    <message>
+        <source>Guest %1 cannot be looked up, because no node is reachable</source>
+        <translation>Impossible de rechercher la VM %1, car aucun nœud n’est joignable</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -5,12 +5,20 @@
 #include "core/action/steps/olddatacheck.h"
 #include "core/action/steps/poweroffcheck.h"
 #include "core/action/steps/powersteps.h"
+#include "core/model/facts/freshfacts.h"
 #include "core/model/facts/resourceuse.h"
+
+#include <algorithm>
 
 namespace Core
 {
 namespace
 {
+bool isReachableNode(const Machine &machine)
+{
+    return machine.kind == MachineKind::Node && isMachineReachable(machine);
+}
+
 // LVM cannot open a DRBD device in the Secondary role.
 void checkRoles(GuestDraft &draft, const NodeName &on)
 {
@@ -40,6 +48,10 @@ GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const c
     else if (isTemplate(verb.vmid, snapshot))
         draft.block("guest.template",
                     Message::tr("%1 is a template and cannot run. Clone it to create a guest",
+                                {draft.name()}));
+    else if (std::ranges::none_of(snapshot.machines, isReachableNode))
+        draft.block("guest.none",
+                    Message::tr("Guest %1 cannot be looked up, because no node is reachable",
                                 {draft.name()}));
     else
         draft.block("guest.none", Message::tr("Guest %1 does not exist", {draft.name()}));

@@ -98,6 +98,7 @@ private slots:
     void aServiceOnAnUnreachableNodeIsNotStopped();
     void invalidRequestsAreBlocked_data();
     void invalidRequestsAreBlocked();
+    void anUnreadGuestIsNotSaidToBeMissing();
     void theImpactOnUsersComesFirst_data();
     void theImpactOnUsersComesFirst();
     void refusalOfRgmanagerIsExplained();
@@ -318,6 +319,16 @@ void TstHaPlan::invalidRequestsAreBlocked()
     QVERIFY2(has(plan, Severity::Blocker, finding.toLatin1().constData()),
              dumpPlan(plan).constData());
     QVERIFY(plan.steps.empty());
+}
+
+void TstHaPlan::anUnreadGuestIsNotSaidToBeMissing()
+{
+    ClusterSnapshot s = rgmanagerCluster();
+    silence(s, 1);
+    silence(s, 2);
+    const ActionPlan plan = planGuest(makeHaVerb(VerbKind::StartGuest, 999), s);
+    QVERIFY(plan.blocked());
+    QVERIFY2(dumpPlan(plan).contains("no node is reachable"), dumpPlan(plan).constData());
 }
 
 void TstHaPlan::theImpactOnUsersComesFirst_data()
