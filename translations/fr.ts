@@ -30020,6 +30020,147 @@ Lancez la lecture ou déplacez le curseur.</translation>
     </message>
 </context>
 <context>
+    <name>Gui::NodeCells</name>
+    <message numerus="yes">
+        <source>%1 of %n vote(s)</source>
+        <translation>
+            <numerusform>%1 sur %n vote</numerusform>
+            <numerusform>%1 sur %n votes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>Pas de quorum</translation>
+    </message>
+    <message>
+        <source>HA master</source>
+        <translation>maître HA</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>sans réponse</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>actif</translation>
+    </message>
+    <message>
+        <source>maintenance mode</source>
+        <translation>mode maintenance</translation>
+    </message>
+    <message>
+        <source>disarmed</source>
+        <translation>désarmé</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>membre</translation>
+    </message>
+    <message>
+        <source>not a member</source>
+        <translation>non membre</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::NodeComparison</name>
+    <message>
+        <source>System</source>
+        <translation>Système</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Connexion</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>Uptime</translation>
+    </message>
+    <message>
+        <source>Software</source>
+        <translation>Logiciel</translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation>Disques</translation>
+    </message>
+    <message>
+        <source>Bridges</source>
+        <translation>Bridges</translation>
+    </message>
+    <message>
+        <source>Missing: %1</source>
+        <translation>Manque&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Membership</source>
+        <translation>Quorum</translation>
+    </message>
+    <message>
+        <source>HA manager</source>
+        <translation>Gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Fencing</source>
+        <translation>Fencing</translation>
+    </message>
+    <message>
+        <source>Fence domain</source>
+        <translation>Domaine de fencing</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Journaux</translation>
+    </message>
+    <message>
+        <source>Cluster log</source>
+        <translation>Journal du cluster</translation>
+    </message>
+    <message>
+        <source>Power</source>
+        <translation>Alimentation</translation>
+    </message>
+    <message>
+        <source>BMC</source>
+        <translation>BMC</translation>
+    </message>
+    <message>
+        <source>Not checked. To add its address, edit the cluster.</source>
+        <translation>Non testé. Pour ajouter son adresse, modifiez le cluster.</translation>
+    </message>
+    <message>
+        <source>Checked from here</source>
+        <translation>Testé depuis ce poste</translation>
+    </message>
+    <message>
+        <source>Checked from the peer</source>
+        <translation>Testé par l’autre nœud</translation>
+    </message>
+    <message>
+        <source>Supplies and fans</source>
+        <translation>Matériel</translation>
+    </message>
+    <message>
+        <source>Sensors and events</source>
+        <translation>Capteurs et événements</translation>
+    </message>
+    <message>
+        <source>up %1</source>
+        <translation>démarré depuis %1</translation>
+    </message>
+</context>
+<context>
     <name>Gui::NodeGauges</name>
     <message>
         <source>RAM</source>
@@ -30039,6 +30180,13 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>Configuration of %1 on %2</source>
         <translation>Configuration de %1 au %2</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::NodesPage</name>
+    <message>
+        <source>Nodes side by side</source>
+        <translation>Nœuds côte à côte</translation>
     </message>
 </context>
 <context>
@@ -33998,154 +34146,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>suspended</source>
         <translation>suspendu</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::NodeCells</name>
-    <message numerus="yes">
-        <source>%1 of %n vote(s)</source>
-        <translation>
-            <numerusform>%1 sur %n vote</numerusform>
-            <numerusform>%1 sur %n votes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No quorum</source>
-        <translation>Pas de quorum</translation>
-    </message>
-    <message>
-        <source>HA master</source>
-        <translation>maître HA</translation>
-    </message>
-    <message>
-        <source>not responding</source>
-        <translation>sans réponse</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>actif</translation>
-    </message>
-    <message>
-        <source>maintenance mode</source>
-        <translation>mode maintenance</translation>
-    </message>
-    <message>
-        <source>disarmed</source>
-        <translation>désarmé</translation>
-    </message>
-    <message>
-        <source>member</source>
-        <translation>membre</translation>
-    </message>
-    <message>
-        <source>not a member</source>
-        <translation>non membre</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::NodeComparison</name>
-    <message>
-        <source>System</source>
-        <translation>Système</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>État</translation>
-    </message>
-    <message>
-        <source>Connection</source>
-        <translation>Connexion</translation>
-    </message>
-    <message>
-        <source>Uptime</source>
-        <translation>Uptime</translation>
-    </message>
-    <message>
-        <source>Software</source>
-        <translation>Logiciel</translation>
-    </message>
-    <message>
-        <source>Disks</source>
-        <translation>Disques</translation>
-    </message>
-    <message>
-        <source>Bridges</source>
-        <translation>Bridges</translation>
-    </message>
-    <message>
-        <source>Missing: %1</source>
-        <translation>Manque&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Membership</source>
-        <translation>Quorum</translation>
-    </message>
-    <message>
-        <source>HA manager</source>
-        <translation>Gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>Fencing</source>
-        <translation>Fencing</translation>
-    </message>
-    <message>
-        <source>Fence domain</source>
-        <translation>Domaine de fencing</translation>
-    </message>
-    <message>
-        <source>Configuration</source>
-        <translation>Configuration</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>Journaux</translation>
-    </message>
-    <message>
-        <source>Cluster log</source>
-        <translation>Journal du cluster</translation>
-    </message>
-    <message>
-        <source>Power</source>
-        <translation>Alimentation</translation>
-    </message>
-    <message>
-        <source>BMC</source>
-        <translation>BMC</translation>
-    </message>
-    <message>
-        <source>Not checked. To add its address, edit the cluster.</source>
-        <translation>Non testé. Pour ajouter son adresse, modifiez le cluster.</translation>
-    </message>
-    <message>
-        <source>Checked from here</source>
-        <translation>Testé depuis ce poste</translation>
-    </message>
-    <message>
-        <source>Checked from the peer</source>
-        <translation>Testé par l’autre nœud</translation>
-    </message>
-    <message>
-        <source>Supplies and fans</source>
-        <translation>Matériel</translation>
-    </message>
-    <message>
-        <source>Sensors and events</source>
-        <translation>Capteurs et événements</translation>
-    </message>
-    <message>
-        <source>up %1</source>
-        <translation>démarré depuis %1</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::NodesPage</name>
-    <message>
-        <source>Nodes side by side</source>
-        <translation>Nœuds côte à côte</translation>
     </message>
 </context>
 </TS>
