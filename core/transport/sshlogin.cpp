@@ -158,10 +158,11 @@ SshLogin::Outcome SshLogin::outcomeOf(int result)
         return Outcome::Partial;
     case SSH_AUTH_AGAIN:
         return Outcome::Broken;
+    default:
+        // An error may only mean that libssh refuses a key, and "denied" may mean that the server
+        // disconnected (0.11). The connection state distinguishes the two.
+        return ssh_is_connected(m_session) ? Outcome::Denied : Outcome::Broken;
     }
-    // An error may only mean that libssh refuses a key, and "denied" may mean that the server
-    // disconnected (0.11). The connection state distinguishes the two.
-    return ssh_is_connected(m_session) ? Outcome::Denied : Outcome::Broken;
 }
 
 bool SshLogin::serverOffers(int methods) const

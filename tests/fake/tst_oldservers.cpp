@@ -5,6 +5,7 @@
 #include "core/transport/hostkeys.h"
 #include "tests/fake/loginfixture.h"
 #include "tests/fake/sshsite.h"
+#include "tests/place.h"
 #include "tests/testmain.h"
 
 #include <QScopeGuard>

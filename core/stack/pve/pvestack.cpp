@@ -42,8 +42,6 @@ constexpr TimeRange guestStartupTime{0s, 45s}; // includes a round of pve-ha-lrm
 constexpr auto longestSafeStall = 50s;
 constexpr int watchdogSeconds = 67; // measured on a Proxmox VE 9 pair
 
-// The mode changes logged by all nodes. Empty if a node has not been queried, since it may have
-// logged a later change.
 Problems haSettingProblems(const ClusterSnapshot &snapshot)
 {
     const Observed<PveHaStatus> *ha = lastReadingOf(&Machine::pveHa, snapshot);
@@ -52,6 +50,8 @@ Problems haSettingProblems(const ClusterSnapshot &snapshot)
     return upstreamSettingProblems(ha->value->unchecked, ha->evidence, snapshot);
 }
 
+// The mode changes logged by all nodes. Empty if a node has not been queried, since it may have
+// logged a later change.
 PveModeChanges modeChangesIn(const ClusterSnapshot &snapshot)
 {
     PveModeChanges turns;

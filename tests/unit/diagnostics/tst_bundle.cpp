@@ -157,10 +157,10 @@ void TstBundle::theArchiveRoundTrips_data()
     QTest::newRow("nothing") << QList<QByteArray>{};
     QTest::newRow("an empty file") << QList<QByteArray>{QByteArray()};
     QTest::newRow("text") << QList<QByteArray>{"hello", QByteArray("line\n").repeated(10'000)};
-    QByteArray binary;
+    QByteArray noise;
     for (int i = 0; i < 70'000; ++i)
-        binary += char(qint64(i) * i % 251);
-    QTest::newRow("binary") << QList<QByteArray>{binary, "x"};
+        noise += char(qint64(i) * i % 251);
+    QTest::newRow("binary") << QList<QByteArray>{noise, "x"};
 }
 
 // Reads the archive through its central directory, as ZIP readers do.
