@@ -29,7 +29,7 @@ public:
     std::unique_ptr<GuestConsole> guestConsole(int, const NodeName &) override { return {}; }
     std::unique_ptr<BmcReader> bmcReader(const NodeName &) override { return {}; }
     std::optional<FenceDevice> profileBmc(const NodeName &) const override { return {}; }
-    QFuture<Expected<void>> saveBundle(const QString &) override { return {}; }
+    QFuture<BundleContent> gatherBundle(BundleKind) override { return {}; }
 };
 
 // A connected node with empty logs.
