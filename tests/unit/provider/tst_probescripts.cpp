@@ -297,7 +297,10 @@ void TstProbeScripts::guestStorageScript()
     QCOMPARE(run.exitCode, 0);
     const Patch patch = patchOf(answer(probe, run.output));
     const GuestStorage wanted{
-        {{QStringLiteral("local"), QStringLiteral("dir"), {}, false, {}, true},
+        {{.id = QStringLiteral("local"),
+          .type = QStringLiteral("dir"),
+          .disabled = true,
+          .path = QStringLiteral("/var/lib/vz")},
          {.id = QStringLiteral("reed"),
           .type = QStringLiteral("lvm"),
           .volumeGroup = QStringLiteral("reeds"),
@@ -305,23 +308,23 @@ void TstProbeScripts::guestStorageScript()
           .nodes = {NodeName(QStringLiteral("cor")), machine},
           .contents = {QStringLiteral("images")}}},
         {{100, QStringLiteral("virtio0"), QStringLiteral("reed"), QStringLiteral("vm-100-disk-1"),
-          13},
-         {100, QStringLiteral("scsi1"), {}, QStringLiteral("/dev/drbd7"), 14}},
+          15},
+         {100, QStringLiteral("scsi1"), {}, QStringLiteral("/dev/drbd7"), 16}},
         {{100,
           {.memory = Bytes{2LL << 30},
            .cpu = QStringLiteral("host"),
            .lock = QStringLiteral("backup"),
            .devices = {QStringLiteral("usb0")},
-           .memoryLine = 12,
-           .cpuLine = 9,
-           .lockLine = 11,
-           .deviceLine = 15,
+           .memoryLine = 14,
+           .cpuLine = 11,
+           .lockLine = 13,
+           .deviceLine = 17,
            .name = VmName(QStringLiteral("db"))}}},
         {{.guest = 100,
           .slot = QStringLiteral("virtio1"),
           .storage = QStringLiteral("reed"),
           .volume = QStringLiteral("vm-100-disk-2"),
-          .line = 17,
+          .line = 19,
           .inSnapshot = true}}};
     QCOMPARE(*valueOf<GuestStorage>(patch), wanted);
 }
