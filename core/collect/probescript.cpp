@@ -30,7 +30,8 @@ else T=; fi 2>/dev/null
 
 // After `exec` there is no way back, so the reader first runs without input, which makes it say
 // hello and exit. The trial must end before ProbeStream gives up on the hello.
-constexpr auto startPerlReader = R"sh(case $(${T:+$T 8} perl -e "$P" $N $m $B "$@" </dev/null 2>&1) in
+constexpr auto startPerlReader
+    = R"sh(case $(${T:+$T 8} perl -e "$P" $N $m $B "$@" </dev/null 2>&1) in
 *"$N 1 ok"*) exec perl -e "$P" $N $m $B "$@";;
 esac
 exec 2>/dev/null
