@@ -23,6 +23,33 @@ namespace
 constexpr std::chrono::seconds incidentInterval{1};
 constexpr std::chrono::seconds steadyIncidentInterval{5};
 constexpr qint64 firstPollsEndWithin = 30; // seconds
+
+// `chosen` is a part of `all`. `shown` is null if the tracker's own incidents are shown.
+QList<TrackedProblem> withIncidents(const Problems &chosen, const Problems &all,
+                                    const IncidentTracker &tracker, const IncidentStore *shown,
+                                    const QHash<QString, Since> &ages)
+{
+    QList<TrackedProblem> problems;
+    for (const Problem &problem : chosen) {
+        TrackedProblem tracked{problem, tracker.incidentOfProblem(problem.id())};
+        const bool isOwn = !tracked.incident.isEmpty() && problem.explainedBy.isEmpty();
+        if (tracked.incident.isEmpty())
+            tracked.incident = tracker.incidentOfProblem(rootCauseOf(problem, all).id());
+        const IncidentRecord *record
+            = tracked.incident.isEmpty() ? nullptr : tracker.recordOf(tracked.incident);
+        if (record && shown)
+            record = findIncident(shown->records(), *record);
+        tracked.incident = record ? record->id : QString();
+        tracked.raisesAlert = record && !record->planned && !problem.acceptance;
+        Since since = ages.value(problemTopicOf(problem.id()));
+        // An earlier session may have opened the incident.
+        if (record && isOwn && since.orEarlier && record->from < since.at)
+            since.at = record->from;
+        tracked.problem.since = problem.since.value_or(since);
+        problems << tracked;
+    }
+    return problems;
+}
 } // namespace
 
 ClusterMonitor::ClusterMonitor(const SnapshotStore &store, const Clock &clock)
@@ -179,27 +206,8 @@ std::optional<IncidentRecord> ClusterMonitor::resolvedIncident() const
 
 QList<TrackedProblem> ClusterMonitor::problems() const
 {
-    const Problems &all = m_view.health.problems;
-    QList<TrackedProblem> problems;
-    for (const Problem &problem : all) {
-        TrackedProblem tracked{problem, m_tracker->incidentOfProblem(problem.id())};
-        const bool isOwn = !tracked.incident.isEmpty() && problem.explainedBy.isEmpty();
-        if (tracked.incident.isEmpty())
-            tracked.incident = m_tracker->incidentOfProblem(rootCauseOf(problem, all).id());
-        const IncidentRecord *record
-            = tracked.incident.isEmpty() ? nullptr : m_tracker->recordOf(tracked.incident);
-        if (record && m_hiddenIncidents)
-            record = findIncident(m_incidents->records(), *record);
-        tracked.incident = record ? record->id : QString();
-        tracked.raisesAlert = record && !record->planned && !problem.acceptance;
-        Since since = m_problemAges.value(problemTopicOf(problem.id()));
-        // An earlier session may have opened the incident.
-        if (record && isOwn && since.orEarlier && record->from < since.at)
-            since.at = record->from;
-        tracked.problem.since = problem.since.value_or(since);
-        problems << tracked;
-    }
-    return problems;
+    return withIncidents(m_view.health.problems, m_view.health.problems, *m_tracker,
+                         m_hiddenIncidents ? m_incidents.get() : nullptr, m_problemAges);
 }
 
 std::optional<TrackedProblem> ClusterMonitor::leadingProblem() const
@@ -207,7 +215,16 @@ std::optional<TrackedProblem> ClusterMonitor::leadingProblem() const
     const std::optional<Problem> urgent = urgentProblem(m_view.health.problems);
     if (!urgent && !m_tracker->isBusy())
         return std::nullopt;
-    const QList<TrackedProblem> all = problems();
+    // A lost node explains a problem of each of its guests, and none of those can lead.
+    Problems candidates;
+    for (const Problem &problem : m_view.health.problems) {
+        if (problem.explainedBy.isEmpty()
+            || (urgent && problem.kind == urgent->kind && problem.subject == urgent->subject))
+            candidates << problem;
+    }
+    const QList<TrackedProblem> all
+        = withIncidents(candidates, m_view.health.problems, *m_tracker,
+                        m_hiddenIncidents ? m_incidents.get() : nullptr, m_problemAges);
     const TrackedProblem *first = firstOf(all, [&urgent](const TrackedProblem &candidate) {
         return urgent && candidate.problem.id() == urgent->id();
     });
