@@ -18,6 +18,7 @@ git init -q . && commit
 # stub FILE COMMAND
 stub() { printf '#!/usr/bin/env bash\n%s\n' "$2" >"$1" && chmod +x "$1"; }
 stub .ci/format true
+stub .ci/oldtools true
 stub .ci/packages true
 stub .ci/shellcheck true
 stub tests/prepare.sh true
@@ -174,7 +175,7 @@ expect printed '^extended live tests .* not run'
 BINOME_CI_TESTS=full expect fails ci
 
 behaviour "a failure of a cheap check ends CI before the long tests start"
-for check in .ci/format .ci/shellcheck .ci/tidy; do
+for check in .ci/format .ci/oldtools .ci/shellcheck .ci/tidy; do
     suite asan lab.a:broken:live arch.a:good:arch
     cp "$check" "$work/kept" && stub "$check" false
     expect fails ci

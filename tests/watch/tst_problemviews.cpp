@@ -46,12 +46,15 @@ private slots:
         QVERIFY(metrics.text().contains(code.toUtf8())
                 && metrics.text().contains(severityWord(problem.state).toUtf8()));
         // `check` takes the contact with each machine from the snapshot.
-        const bool isAboutContact = code.endsWith(u".unreachable") || code == u"node.silent";
+        const bool isAboutContact = code.endsWith(u".unreachable") || code == u"node.silent"
+            || code == u"machine.unreadable";
+        // It also names what was not checked, although that is only advice.
+        const bool isUnchecked = code.endsWith(u"unchecked", Qt::CaseInsensitive);
         // The verdict of a failover that cannot be checked is "Unknown", with the missing fact.
         const QString phrase
             = problem.kind == ProblemKind::FailoverUnknown ? u"the fault"_s : title;
         QCOMPARE(Ctl::nagiosText(Ctl::checkItems(snapshot, health)).contains(phrase),
-                 !problem.isAdvice() && !isAboutContact);
+                 (!problem.isAdvice() || isUnchecked) && !isAboutContact);
     }
 };
 
