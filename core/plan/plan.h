@@ -119,12 +119,14 @@ struct StepInfo {
     // was sent, it runs even if the steps in between fail.
     bool isRecoveryStep = false;
     StepEffect effect = {};
-    // A warning about the state that this step leaves if the action is cancelled during or after
-    // it.
+    // A warning about the state that this step leaves if the action stops during or after it.
     Message leftOnCancel = {};
     SafeState safeState = {};
     GuestStarts starts = {};
     QList<AcceptedLoss> acceptedLosses = {}; // named by the plan and its confirmation
+    Message stage = {}; // the stage of the job; if empty, the step is a stage by itself
+    // The warning that holds until this step is done, from an earlier step or an earlier run.
+    Message undoes = {};
     friend bool operator==(const StepInfo &, const StepInfo &) = default;
 };
 // Every step must be verifiable: execute and verify are required.
@@ -184,6 +186,7 @@ struct ActionPlan {
     std::function<std::optional<std::chrono::seconds>()> measuredOutage = {};
     JobIntent job = {};
     QStringList finishesJobs = {}; // the ids of other jobs that are over once this plan is done
+    QList<Message> laterStages = {}; // of the same job, which other plans will run
 
     bool blocked() const;
     Impact impact() const { return impactOf(changes); }

@@ -40,6 +40,8 @@ struct Job {
     Message phase = {};
     int progress = 0; // increases whenever the job advances
     QString file = {}; // its record on the nodes
+    QList<Message> remaining = {}; // the stages that are not done
+    QList<Message> leftovers = {}; // the temporary changes that it must still undo
 
     QString id() const;
     friend bool operator==(const Job &, const Job &) = default;
