@@ -19,8 +19,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 preset=${1:?usage: tests/run.sh PRESET [--short | --long] [CTEST_OPTION...]}
 shift
 case ${1:-} in
---short) left_out='^(live|long)$' kind='long or live' ;;
---long) left_out='^extended$' kind=extended ;;
+--short) left_out='^(live|long)$' kind='long or live' next='--long adds those that CI runs' ;;
+--long) left_out='^extended$' kind=extended next='--all adds them' ;;
 *) left_out= ;;
 esac
 [ -z "$left_out" ] || set -- -LE "$left_out" "${@:2}"
@@ -134,7 +134,7 @@ else
     printf '==> skipped:\n%s\n' "$skipped"
 fi
 if [ -n "$left_out" ]; then
-    printf '==> %s %s tests were left out. To run them too, as root: installer/quickstart.sh test --all\n' \
-        "$(ctest --test-dir "build/$preset" --show-only -L "$left_out" 2>/dev/null | sed -n 's/^Total Tests: //p')" "$kind"
+    printf '==> %s %s tests were left out. As root, installer/quickstart.sh test %s.\n' \
+        "$(ctest --test-dir "build/$preset" --show-only -L "$left_out" 2>/dev/null | sed -n 's/^Total Tests: //p')" "$kind" "$next"
 fi
 exit "$status"

@@ -160,7 +160,7 @@ behaviour "the quick run has every test except the live and long ones, which it 
 suite asan lab.a:broken:live unit.b:broken:unit,long smoke.a:flaky:smoke arch.a:good:arch
 expect passes ci quick
 expect ran asan/smoke.a 2
-expect printed '2 long or live tests were left out.*test --all'
+expect printed '2 long or live tests were left out.*test --long'
 suite asan unit.b:broken:unit,long arch.a:good:arch
 expect fails ci
 suite asan unit.a:broken:unit arch.a:good:arch
@@ -170,7 +170,7 @@ behaviour "the extended tests run only on request, and CI says that it left them
 suite asan lab.a:broken:live,extended lab.b:flaky:live arch.a:good:arch
 expect passes ci
 expect ran asan/lab.b 2
-expect printed '1 extended tests were left out'
+expect printed '1 extended tests were left out.*test --all'
 expect printed '^extended live tests .* not run'
 BINOME_CI_TESTS=full expect fails ci
 
