@@ -34,6 +34,7 @@ ready()
     echo '<release version="1.2.3" date="2026-01-02"/>' >resources/x.metainfo.xml
     echo '<translation>oui</translation>' >translations/fr.ts
     echo /build/ >.gitignore
+    printf 'home_page=https://example.org\ncontact=a@example.org\nkey=0123\n' >installer/project.conf
     echo '{"code": "m1", "text": "One"}' >translations/messages.jsonl
     echo 'm1 0123abcd' >translations/released-messages.txt
     touch build/packages/binome{,-cli,-lab}_1.2.3~debian{12,13}_amd64.deb
@@ -41,6 +42,8 @@ ready()
     git init -q . && commit
     echo "setup $(git rev-parse HEAD)" >build/whole-stack.passed
 }
+accepted() { "$script" >"$work/said" || wrong "$1: refused: $(grep ^FAIL "$work/said")"; }
+change() { mkdir -p "${1%/*}" && echo x >"$1" && commit; }
 refused()
 {
     local output
@@ -67,7 +70,15 @@ refused "a translation is not finished" "translation"
 ready; echo x >new
 refused "a file is not committed" "clean"
 ready; git tag v1.2.3
-refused "the version is out already" "tag v1.2.3"
+accepted "this commit is tagged"
+commit
+refused "the tag is on another commit" "tag v1.2.3"
+ready; git -c user.name=t -c user.email=t@t tag -m release v1.2.3
+accepted "this commit has an annotated tag"
+! grep -q ^unset "$work/said" || wrong "an address that is set is named"
+ready; sed -i 's/^\(contact\|key\)=.*/\1=/' installer/project.conf; commit
+accepted "two addresses are unset"
+[ "$(awk '$1 == "unset" { printf "%s ", $2 }' "$work/said")" = "contact key " ] || wrong "the unset addresses are not named"
 ready; truncate -s 9M build/packages/binome_1.2.3~debian13_amd64.deb
 refused "the console grew too large" "below 8 MiB"
 ready; truncate -s 46M build/windows/*-setup.exe
@@ -86,8 +97,16 @@ ready; rm build/packages/binome-lab_*debian13*.deb
 refused "the training cluster is missing" "no .deb of binome-lab 1.2.3 for debian13"
 ready; rm build/whole-stack.passed
 refused "the whole stack has not run" "wholestack"
-ready; mkdir core; echo x >core/new.cpp; commit
-refused "the whole stack ran on older code" "wholestack"
+for file in core/{action/engine,plan,stack/pacemaker,setup,transport,bmc,clusterconf}/new.cpp core/base/command.cpp \
+    resources/node/new.sh tests/wholestack/scenes.sh; do
+    ready; change "$file"
+    refused "the whole stack ran before a change to $file" "wholestack"
+done
+ready
+for file in core/{report,incidents,watch,ctl/output,parse,model/health}/new.cpp gui/new.cpp tests/wholestack/recorded/new.binrec; do
+    change "$file"
+    accepted "$file changed, which does not act on nodes"
+done
 ready; sed -i 's/$/-dirty/' build/whole-stack.passed
 refused "the whole stack ran on uncommitted code" "wholestack"
 
