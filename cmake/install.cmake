@@ -4,13 +4,27 @@
 # Each program is installed by its own CMakeLists.txt. This file adds the data files and the package.
 include(GNUInstallDirs)
 
+# Adds the home page of installer/project.conf, if one is set.
+function(binome_install_metainfo name)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS installer/project.conf resources/${name})
+    file(READ resources/${name} metainfo)
+    file(STRINGS installer/project.conf home_page REGEX "^home_page=.")
+    if(home_page)
+        string(REGEX REPLACE "^home_page=" "" home_page "${home_page}")
+        string(REPLACE "&" "&amp;" home_page "${home_page}")
+        string(REPLACE "<launchable" "<url type=\"homepage\">${home_page}</url>\n  <launchable" metainfo "${metainfo}")
+    endif()
+    file(WRITE ${CMAKE_BINARY_DIR}/${name} "${metainfo}")
+    install(FILES ${CMAKE_BINARY_DIR}/${name} DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
+endfunction()
+
 if(BINOME_SHARED_CORE)
     binome_install_shared_core()
 endif()
 if(UNIX AND BUILD_GUI)
     install(FILES resources/binome.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
     install(FILES resources/binome.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
-    install(FILES resources/example.binome.Binome.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
+    binome_install_metainfo(example.binome.Binome.metainfo.xml)
 endif()
 if(UNIX)
     install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)

@@ -42,19 +42,26 @@ trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/binome" "$results"
 tar -C "$root" --exclude=./build --exclude=./.git -cf - . | tar -C "$work/binome" -xf -
 mv "$work/binome/installer/linux/debian" "$work/binome/debian"
-# The changelog takes its date from the sources, so that the package is reproducible.
-day=$(date -u -R -d "@$(stat -c %Y "$root/CHANGELOG.md")")
-sed -i "s/@VERSION@/$version~$distribution/; s/@DATE@/$day/" "$work/binome/debian/changelog"
+# The date of the newest release is the same in every clone and in the source archive, unlike the times of the files.
+day=$(sed -En '/^## .* - [0-9]{4}-[0-9]{2}-[0-9]{2}$/ { s/.* - //p; q }' "$root/CHANGELOG.md")
+[ -n "$day" ] || fail "no dated release found in CHANGELOG.md"
+sed -i "s/@VERSION@/$version~$distribution/; s/@DATE@/$(date -u -R -d "$day")/" "$work/binome/debian/changelog"
+
+# Prints a value of project.conf, escaped for the replacement of sed.
+address() { sed -n "/^$1=/ { s///; s/[\\&|]/\\\\&/g; p }" "$root/installer/project.conf"; }
+home_page=$(address home_page) contact=$(address contact)
+[ -z "$home_page" ] || sed -i "s|^Maintainer: .*|&\nHomepage: $home_page|" "$work/binome/debian/control"
+[ -z "$contact" ] || sed -i "s|<maintainers@binome.example>|<$contact>|" "$work/binome/debian"/{control,changelog}
 
 cd "$work/binome"
 # dpkg does not know a GCC or a CMake that is installed outside the packages. CMake checks their versions.
 dpkg-buildpackage --no-check-builddeps --build=binary --no-sign --jobs="$(nproc)"
 rm -f "$results"/*.deb
 mv "$work"/*.deb "$results"
-# The project has no home page yet for the metainfo's "url". Newer lintian versions warn about that, and older ones fail
-# on a tag that they do not know.
+# Without a home page, the metainfo has no "url". Newer lintian versions warn about that, and older ones fail on a tag
+# that they do not know.
 suppressed=()
-if lintian-explain-tags appstream-metadata-validation-failed >/dev/null 2>&1; then
+if [ -z "$home_page" ] && lintian-explain-tags appstream-metadata-validation-failed >/dev/null 2>&1; then
     suppressed=(--suppress-tags appstream-metadata-validation-failed)
 fi
 # See cmake/options.cmake.

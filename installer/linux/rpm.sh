@@ -30,6 +30,8 @@ built)
 esac
 version=$(sed -n 's/^project(binome VERSION \([0-9.]*\).*/\1/p' "$root/CMakeLists.txt")
 [ -n "$version" ] || fail "no version found in CMakeLists.txt"
+home_page=$(sed -n 's/^home_page=//p' "$root/installer/project.conf")
+[ -z "$home_page" ] || options+=(--define "home_page ${home_page//%/%%}")
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

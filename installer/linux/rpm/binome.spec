@@ -13,6 +13,7 @@ Version:        %{binome_version}
 Release:        1
 Summary:        Console for two-node high-availability clusters
 License:        GPL-3.0-or-later
+%{?home_page:URL:            %{home_page}}
 Source0:        binome-%{version}.tar.gz
 %if 0%{?_with_sources}
 BuildRequires:  cmake >= 4.4, ninja-build, gcc-c++ >= 16
@@ -35,8 +36,8 @@ Requires:       openssh-server, openssh-clients, ipmitool, OpenIPMI-lanserv
 Enhances:       binome
 
 %description lab
-binome-lab simulates two Proxmox VE 3 nodes, a quorum server and their BMCs on this computer, with
-real sshd and ipmi_sim processes. It needs no privileges and listens on loopback addresses only.
+binome-lab simulates two Proxmox VE 3 or 9 nodes, a quorum server and their BMCs on this computer,
+with real sshd and ipmi_sim processes. It needs no privileges and listens on loopback addresses only.
 
 %prep
 %setup -q
@@ -55,7 +56,14 @@ DESTDIR=%{buildroot} cmake --install %{?built}%{!?built:build} --prefix /usr --s
 %post
 if [ "$1" -gt 1 ] && [ -d /run/systemd/system ]; then
     systemctl daemon-reload || :
-    systemctl try-restart binome-watch.service || :
+    if systemctl is-active --quiet binome-watch.service; then
+        # systemd reports a successful start before the watcher has read its configuration.
+        systemctl try-restart binome-watch.service && sleep 3
+        if ! systemctl is-active --quiet binome-watch.service; then
+            echo "binome-watch did not restart after the upgrade, so no alerts are sent. Read 'journalctl -u binome-watch'." >&2
+            exit 1
+        fi
+    fi
 fi
 
 %preun
