@@ -35,7 +35,8 @@ else()
     add_library(binome_core STATIC ${binome_core_sources})
 endif()
 binome_automoc(binome_core)
-binome_together(binome_core core/config/settingkeys.cpp) # has its own compile definition
+# The first has its own compile definition, and the test programs replace the second.
+binome_together(binome_core core/config/settingkeys.cpp core/model/health/raised.cpp)
 binome_precompile(binome_core ${precompiled_core})
 target_include_directories(binome_core PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(binome_core

@@ -22,6 +22,14 @@ if(BUILD_GUI)
     target_link_libraries(testmain_widgets PUBLIC testplace PRIVATE project_qt_options Qt6::Test Qt6::Widgets)
 endif()
 
+# As an object, it takes precedence over the same functions in core's archive.
+add_library(testrecord OBJECT raised/record.cpp)
+target_include_directories(testrecord PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(testrecord PRIVATE project_qt_options Qt6::Test tl::expected)
+set(records ${CMAKE_CURRENT_BINARY_DIR}/raised)
+# The short tests of these folders must raise every blocker and problem code. They need no window and no daemon.
+set(recorded_folders unit faults)
+
 # tests/run.sh gives ctest six slots per processor. The more CPU a test uses, the more slots it takes.
 # Three CPU-bound tests share two processors, because each of them also waits at times.
 # So do three tests on the training cluster: a fourth would only make all of them poll for longer.
@@ -73,6 +81,7 @@ function(binome_test_folder folder)
         target_precompile_headers(${program} REUSE_FROM ${arg_PRECOMPILED})
         # The library already contains the code of that header; see cmake/precompiled.cmake.
         target_link_libraries(${program} PRIVATE $<LINK_ONLY:${arg_PRECOMPILED}>)
+        target_sources(${program} PRIVATE $<TARGET_OBJECTS:testrecord>)
     endif()
     target_include_directories(${program} PRIVATE ${CMAKE_SOURCE_DIR})
     target_link_libraries(${program} PRIVATE project_qt_options Qt6::Test ${arg_LIBS})
@@ -92,15 +101,22 @@ function(binome_test_folder folder)
         get_filename_component(name ${source} NAME_WE)
         add_test(NAME ${folder}.${name} COMMAND ${program} --class ${name})
         set(labels ${arg_LABELS})
+        set(environment ${arg_ENVIRONMENT})
         if(name IN_LIST arg_EXTENDED)
             list(APPEND labels extended)
         elseif(name IN_LIST arg_LONG)
             list(APPEND labels long)
         elseif(NOT "live" IN_LIST labels)
             add_dependencies(short_tests ${program})
+            if(folder IN_LIST recorded_folders)
+                list(APPEND environment BINOME_RAISED=${records}/${folder}.${name}.tsv)
+                set_property(GLOBAL APPEND PROPERTY BINOME_RECORDED_TESTS ${folder}.${name})
+                set_property(GLOBAL APPEND_STRING PROPERTY BINOME_RECORDED_CLASSES
+                    "${folder}.${name}\t$<TARGET_FILE:${program}>\t${name}\n")
+            endif()
         endif()
         set_tests_properties(${folder}.${name} PROPERTIES LABELS "${labels}" PROCESSORS ${slots}
-            TIMEOUT ${arg_TIMEOUT} ENVIRONMENT "${arg_ENVIRONMENT}")
+            TIMEOUT ${arg_TIMEOUT} ENVIRONMENT "${environment}")
     endforeach()
 endfunction()
 
@@ -114,6 +130,9 @@ foreach(folder ${folders})
         add_subdirectory(${name})
     endif()
 endforeach()
+
+get_property(classes GLOBAL PROPERTY BINOME_RECORDED_CLASSES)
+file(GENERATE OUTPUT ${records}/classes.txt CONTENT "${classes}")
 
 # ctest starts the longest tests first, by the durations that it has recorded. A new build has none.
 set(recorded ${CMAKE_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)

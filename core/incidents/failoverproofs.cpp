@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/raised.h"
 #include "core/plan/verbs.h"
 
 #include <QCryptographicHash>
@@ -255,11 +256,12 @@ Problems untestedFailoverProblems(const QList<IncidentRecord> &incidents, const 
     });
     if (!guest || lastFailoverTime(incidents, *view.snapshot) > now.addYears(-1))
         return {};
-    return {{.kind = ProblemKind::FailoverUntested,
-             .consequence
-             = Message::tr("Binôme has no record of a drill or a real failover in the last year"),
-             .nextStep = Message::tr("Run a drill from the Failover page"),
-             .remedy = VerbKind::DrillPowerLoss,
-             .node = guest->hosts.first()}};
+    return raiseProblems(
+        {{.kind = ProblemKind::FailoverUntested,
+          .consequence
+          = Message::tr("Binôme has no record of a drill or a real failover in the last year"),
+          .nextStep = Message::tr("Run a drill from the Failover page"),
+          .remedy = VerbKind::DrillPowerLoss,
+          .node = guest->hosts.first()}});
 }
 } // namespace Core

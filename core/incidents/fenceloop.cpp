@@ -6,6 +6,7 @@
 #include "core/model/facts/quorumnode.h"
 #include "core/model/health/clusterproblems.h"
 #include "core/model/health/nodeproblems.h"
+#include "core/model/health/raised.h"
 
 #include <algorithm>
 
@@ -57,12 +58,12 @@ Problems FenceLoop::problems(const QDateTime &now) const
     if (m_losses.size() < lossesInLoop || !isWithinOneLoopCycle(m_losses.last().at, now))
         return {};
     const NodeName victim = m_losses.last().node;
-    return {{.kind = ProblemKind::FenceLoop,
-             .consequence = Message::tr("every turn restarts all guests"),
-             .summary = Message::tr("Fence loop: the nodes keep fencing each other"),
-             .nextStep
-             = Message::tr("Power off %1 until the cluster link is repaired", {victim.text()}),
-             .remedy = VerbKind::PowerOff,
-             .node = victim}};
+    return raiseProblems({{.kind = ProblemKind::FenceLoop,
+                           .consequence = Message::tr("every turn restarts all guests"),
+                           .summary = Message::tr("Fence loop: the nodes keep fencing each other"),
+                           .nextStep = Message::tr(
+                               "Power off %1 until the cluster link is repaired", {victim.text()}),
+                           .remedy = VerbKind::PowerOff,
+                           .node = victim}});
 }
 } // namespace Core

@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/health/problemtypes.h"
+#include "core/model/health/raised.h"
 
 namespace Core
 {
@@ -30,6 +31,6 @@ Problems loggedFaultProblems(const QList<IncidentRecord> &records, const QDateTi
         problem.since = Since{record.from};
         problems << problem;
     }
-    return problems;
+    return raiseProblems(problems);
 }
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/incidents/risingfailures.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/health/raised.h"
 
 namespace Core
 {
@@ -62,6 +63,6 @@ Problems RisingFailures::problems(const QDateTime &now) const
         if (last.count >= infiniteFailCount)
             problems.last().unmet = {RequirementKind::Placement};
     }
-    return problems;
+    return raiseProblems(problems);
 }
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/monitor/configurationadvice.h"
 
 #include "core/clusterconf/lintfacts.h"
+#include "core/model/health/raised.h"
 
 using namespace Qt::StringLiterals;
 
@@ -67,5 +68,6 @@ void ConfigurationAdvice::update(const ClusterSnapshot &snapshot,
             = name.isEmpty() ? result.id : result.id + u'/' + name.replace(u':', u'/');
         m_problems << lintAdvice(result, subject, file);
     }
+    raiseProblems(m_problems);
 }
 } // namespace Core

@@ -5,6 +5,7 @@
 #include "core/action/engine/actionrunner.h"
 #include "core/base/log.h"
 #include "core/base/whendone.h"
+#include "core/model/health/raised.h"
 #include "core/setup/setuphistory.h"
 #include "core/setup/surveyscript.h"
 #include "core/stack/pve/clustertasks.h"
@@ -107,7 +108,7 @@ Problems SetupChecks::problems() const
             .title = title,
             .consequence
             = Message::tr("Without a watcher, nobody is alerted while this window is closed")};
-    return problems + storedSetupProblems(m_profile);
+    return raiseProblems(problems) + storedSetupProblems(m_profile);
 }
 
 Message SetupChecks::stagesDoneText() const

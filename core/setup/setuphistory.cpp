@@ -8,6 +8,7 @@
 #include "core/base/privatefile.h"
 #include "core/base/wholefile.h"
 #include "core/config/safefile.h"
+#include "core/model/health/raised.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -90,7 +91,7 @@ Problems SetupHistory::problems() const
                             .consequence = messageFromJson(failure[u"reason"].toObject()),
                             .since = Since{*since, true}};
     }
-    return problems;
+    return raiseProblems(problems);
 }
 
 Problems storedSetupProblems(const ClusterProfile &profile)

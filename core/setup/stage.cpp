@@ -2,14 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/stage.h"
 
+#include "core/model/health/raised.h"
+
 #include <algorithm>
 
 namespace Core
 {
 void StageReport::block(const char *id, Message text)
 {
-    findings << Finding{
+    const Finding blocker{
         .id = QString::fromLatin1(id), .severity = Severity::Blocker, .text = std::move(text)};
+    if (raiseFinding(blocker))
+        findings << blocker;
 }
 
 void StageReport::warn(const char *id, Message text)

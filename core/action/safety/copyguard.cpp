@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto lossFindingId = "copy.loss";
+constexpr auto lossFindingId = "copy.loss"; // Blockers: copy.loss
 // The two nodes are read at different moments, so they disagree briefly after each change.
 constexpr int pollsBeforeLossRefusal = 5;
 

@@ -44,7 +44,7 @@ void checkUnfinishedJob(ActionPlan &plan, const Job &job, const ClusterSnapshot 
     if (job.leavesNodeUnfit)
         finding.text = Message::tr("%1: %3 may be partly upgraded. %2", arguments);
     if (job.leavesNodeUnfit && givesGuests && !isEmergencyVerb(*plan.verb, snapshot)) {
-        finding.severity = Severity::Blocker;
+        finding.severity = Severity::Blocker; // Blockers: job.unfinished
         plan.steps.clear();
         plan.query.reset();
     }

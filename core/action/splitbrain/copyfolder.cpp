@@ -143,7 +143,7 @@ const FileSystem *fileSystemFor(const FolderNeed &need, const ClusterSnapshot &s
 
 void checkFolder(ActionPlan &plan, const FolderNeed &need, const ClusterSnapshot &snapshot)
 {
-    const char *const id = "splitbrain.save";
+    const char *const id = "splitbrain.save"; // Blockers: splitbrain.save
     if (!need.folder.startsWith(u'/') || need.folder.contains(u'\n')
         || need.folder.split(u'/').contains(u".."_s))
         return block(plan, id, Message::tr("“%1” is not an absolute path", {need.folder}));

@@ -119,6 +119,7 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
               "rule 7", {observer.fenceDomain.evidence});
 }
 
+// Blockers: copy.only copy.unknown
 void checkReplicasBeforeNodeLoss(ActionPlan &plan, const NodeName &node,
                                  const ClusterSnapshot &snapshot, Severity severity)
 {

@@ -3,6 +3,7 @@
 #include "core/action/steps/steps.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/health/raised.h"
 
 #include <algorithm>
 #include <memory>
@@ -81,6 +82,8 @@ ActionPlan withCompletion(ActionPlan plan,
 
 void addFinding(ActionPlan &plan, Finding finding)
 {
+    if (!raiseFinding(finding))
+        return;
     const auto worse = [](const Finding &a, const Finding &b) { return a.severity > b.severity; };
     const auto place = std::upper_bound(plan.findings.begin(), plan.findings.end(), finding, worse);
     plan.findings.insert(place, std::move(finding));

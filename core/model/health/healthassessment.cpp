@@ -19,6 +19,7 @@
 #include "core/model/health/problemfixes.h"
 #include "core/model/health/problemlinks.h"
 #include "core/model/health/problemverdict.h"
+#include "core/model/health/raised.h"
 #include "core/model/health/readerproblems.h"
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/replicaadvice.h"
@@ -121,6 +122,11 @@ Health HealthAssessment::health(const ClusterSnapshot &snapshot, const HealthCon
         return std::pair(rank(problem.state), problem.explainedBy.isEmpty());
     });
     health.problems = problems;
+    // The remembered ones were raised where they were made.
+    problems.removeIf([&context](const Problem &problem) {
+        return firstWith(context.remembered, &Problem::kind, problem.kind) != nullptr;
+    });
+    raiseProblems(problems);
     return health;
 }
 } // namespace Core

@@ -76,6 +76,7 @@ ClusterSnapshot surveyedPvePair(const NodeName &home, const QStringList &bridges
     return pair;
 }
 
+// Blockers: setup.guest.bridge setup.guest.devices setup.guest.storage setup.guest.unfit
 const char *setupCheckIdOf(const Misfit &misfit)
 {
     if (misfit.effect == FitEffect::Unchecked || misfit.effect == FitEffect::Unknown)

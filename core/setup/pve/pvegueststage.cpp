@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve/pvegueststage.h"
 
+#include "core/model/health/raised.h"
 #include "core/setup/commonsettings.h"
 #include "core/setup/pve/guestfitness.h"
 #include "core/setup/pve/newvm.h"
@@ -67,7 +68,8 @@ void checkHaIsSafe(const SetupState &state, StageReport &report)
                                  "failure of one node makes the watchdog reset the other."));
     for (Finding finding : watchdogStage().check(state).findings) {
         finding.severity = Severity::Blocker;
-        report.findings << finding;
+        if (raiseFinding(finding))
+            report.findings << finding;
     }
 }
 

@@ -8,6 +8,7 @@
 #include "core/action/run/nestedplan.h"
 #include "core/model/facts/lostnode.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/health/raised.h"
 #include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
@@ -41,13 +42,17 @@ ActionPlan planPlainGuest(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     ActionPlan plan = planGuest(verb, snapshot);
     const NodeName node = plan.touches.value(0);
-    if (verb.kind == VerbKind::StartGuest && isLostToPeer(node, snapshot))
-        plan.findings.prepend(
-            {.id = QStringLiteral("guest.lost"),
-             .severity = Severity::Blocker,
-             .text
-             = Message::tr("The guest is on the failed node %1. To start it on %2, take it over",
-                           {node.text(), peerOf(snapshot, node).text()})});
+    if (verb.kind == VerbKind::StartGuest && isLostToPeer(node, snapshot)) {
+        // It comes first, because it explains the other blockers.
+        const Finding lost{
+            .id = QStringLiteral("guest.lost"),
+            .severity = Severity::Blocker,
+            .text
+            = Message::tr("The guest is on the failed node %1. To start it on %2, take it over",
+                          {node.text(), peerOf(snapshot, node).text()})};
+        if (raiseFinding(lost))
+            plan.findings.prepend(lost);
+    }
     if (verb.kind == VerbKind::StartGuest)
         requireOriginals(plan, verb.vmid, snapshot);
     return plan;

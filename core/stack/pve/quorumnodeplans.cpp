@@ -21,6 +21,7 @@ namespace
 void reportQuorumNodeUse(ActionPlan &plan, Severity severity, const QList<ServiceName> &services,
                          const PveHaStatus &status, const ClusterSnapshot &snapshot)
 {
+    // Blockers: service.quorumNode
     addFinding(plan, severity, "service.quorumNode",
                Message::tr("HA may move these guests to the quorum server: %1. %2",
                            {listOf(services, &ServiceName::text),
