@@ -24347,6 +24347,14 @@
         <source>Guest %1 cannot be looked up, because no node is reachable</source>
         <translation>Impossible de rechercher la VM %1, car aucun nœud n’est joignable</translation>
     </message>
+    <message>
+        <source>The test might restart %1, because its migration could not be simulated. Check again.</source>
+        <translation>Le test risque de redémarrer %1, car sa migration n’a pas pu être simulée. Relancez la vérification.</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 did not list its users. Check “ipmitool user list %2” there.</source>
+        <translation>Le BMC de %1 n’a pas fourni la liste de ses utilisateurs. Vérifiez «&#xa0;ipmitool user list %2&#xa0;» sur ce nœud.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

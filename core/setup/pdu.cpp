@@ -70,6 +70,16 @@ bool isPduRequested(const SetupSpec &spec)
         spec.nodes, [](const SetupNode &node) { return !node.settings[pduSetting()].isEmpty(); });
 }
 
+bool haveSameOutlet(const SetupSpec &spec)
+{
+    const auto outletOf = [](const SetupNode &node) {
+        return QStringList{node.settings[pduSetting()].section(u'@', 1).toLower(),
+                           node.settings[pduOutletSetting()]};
+    };
+    const QStringList first = outletOf(spec.nodes[0]);
+    return !first.contains(QString()) && first == outletOf(spec.nodes[1]);
+}
+
 QString pduPasswordPath(const NodeName &victim)
 {
     return u"/etc/binome/"_s + pduDeviceOf(victim);

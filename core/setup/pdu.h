@@ -14,6 +14,8 @@ Setting pduAgentSetting();
 Setting pduOptionsSetting();
 bool isPduRequested(const SetupSpec &spec);
 
+// Ignores the PDU users, which may differ for one outlet. False if an outlet is not entered.
+bool haveSameOutlet(const SetupSpec &spec);
 QString pduDeviceOf(const NodeName &victim);
 QString pduPasswordPath(const NodeName &victim);
 // Returns all settings that select the outlet. They are stored as the record of the outlet's test.

@@ -44,6 +44,20 @@ std::optional<StageReport> unusableSurveyReport(const Stage &stage, const SetupS
     return report.isBlocked() ? std::optional(report) : std::nullopt;
 }
 
+// A check that runs for each node or volume can find the same cause several times.
+QList<Finding> withoutRepeats(const QList<Finding> &findings)
+{
+    QList<Finding> distinct;
+    for (const Finding &finding : findings) {
+        const auto isSame = [&finding](const Finding &other) {
+            return other.id == finding.id && other.text == finding.text;
+        };
+        if (std::ranges::none_of(distinct, isSame))
+            distinct << finding;
+    }
+    return distinct;
+}
+
 ActionPlan emptyPlan(const Stage &stage, const SetupSpec &spec)
 {
     ActionPlan plan;
@@ -186,6 +200,7 @@ StageReport checkStage(const Stage &stage, const SetupState &state)
     if (const std::optional<StageReport> unusable = unusableSurveyReport(stage, state))
         return *unusable;
     StageReport report = stage.check(state);
+    report.findings = withoutRepeats(report.findings);
     // The stage that fixes the host settings is checked only on request.
     if (QLatin1StringView(stage.id) == u"servers")
         report.findings << hostFindings(surveyedHosts(state));
@@ -201,6 +216,7 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
         addApplySteps(stage, request, plan);
     else if (stage.undo)
         stage.undo(request, plan);
+    plan.findings = withoutRepeats(plan.findings);
     if (plan.steps.empty() && !plan.blocked())
         block(plan, "setup.nothing", Message::tr("There is nothing to undo."));
     if (!plan.steps.empty())

@@ -81,6 +81,24 @@ void checkGuestHost(const SetupState &state, const NodeName &node, StageReport &
                                 {node.text()}));
 }
 
+void checkDomainFiles(const SetupState &state, StageReport &report)
+{
+    const QString path = FirstGuest(state.spec).domainFile();
+    QStringList checksums;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (state.of(node).has("domain-file"))
+            checksums << state.of(node).value("domain-file");
+        else
+            report.block("setup.guest.files",
+                         Message::tr("%1 does not exist on %2.", {path, node.text()}));
+    }
+    if (checksums.size() == 2 && checksums[0] != checksums[1])
+        report.block("setup.guest.files",
+                     Message::tr("%1 differs between the nodes. Copy the correct file to the "
+                                 "other node.",
+                                 {path}));
+}
+
 StageReport checkManagedGuest(const SetupState &state)
 {
     StageReport report;
@@ -91,13 +109,8 @@ StageReport checkManagedGuest(const SetupState &state)
                      Message::tr("Pacemaker already has a resource named %1. Choose another "
                                  "guest name.",
                                  {guest.name}));
-    else if (!first.has("domain-file")
-             || first.value("domain-file")
-                 != state.of(state.spec.nodes[1].name).value("domain-file"))
-        report.block("setup.guest.files",
-                     Message::tr("%1 differs between the nodes. Copy the correct file to the "
-                                 "other node.",
-                                 {guest.domainFile()}));
+    else
+        checkDomainFiles(state, report);
     if (const NodeName host = hostOfGuest(state); !host.isEmpty())
         return report.withConclusion(StageState::Done,
                                      Message::tr("%1 runs on %2", {guest.name, host.text()}));

@@ -61,6 +61,21 @@ StageReport checkMigration(const SetupState &state)
                                              {state.spec.peerOf(hostOfGuest(state)).name.text()}));
 }
 
+void requireLiveMigration(const FirstGuest &guest, ActionPlan &move)
+{
+    if (move.changes.othersUnpredicted)
+        block(move, "setup.migration.unknown",
+              Message::tr("The test might restart %1, because its migration could not be "
+                          "simulated. Check again.",
+                          {guest.name}));
+    else if (move.changes.guests.value(idFromGuestName(guest.name)).kind
+             != GuestChangeKind::Migrates)
+        block(move, "setup.migration.restart",
+              Message::tr("Pacemaker would restart %1 instead of migrating it. Check that DRBD is "
+                          "promoted on both nodes.",
+                          {guest.name}));
+}
+
 // Extends the ordinary migration plan, which may be provisional, with the stage's steps and
 // conditions.
 ActionPlan asMigrationTest(ActionPlan move, const FirstGuest &guest, const NodeName &target)
@@ -71,13 +86,8 @@ ActionPlan asMigrationTest(ActionPlan move, const FirstGuest &guest, const NodeN
             = [=, complete = move.query->complete](const Expected<CommandOutput> &output) {
                   return asMigrationTest(complete(output), guest, target);
               };
-    else if (!move.blocked()
-             && move.changes.guests.value(idFromGuestName(guest.name)).kind
-                 != GuestChangeKind::Migrates)
-        block(move, "setup.migration.restart",
-              Message::tr("Pacemaker would restart %1 instead of migrating it. Check that DRBD is "
-                          "promoted on both nodes.",
-                          {guest.name}));
+    else if (!move.blocked())
+        requireLiveMigration(guest, move);
     return move;
 }
 

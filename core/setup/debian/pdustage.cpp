@@ -75,8 +75,7 @@ StageReport checkPdu(const SetupState &state)
         report.needsPasswords
             = report.needsPasswords || !pduFencerSurveyOf(state, node.name).has("pdu-login");
     }
-    const QList<NodeName> nodes = state.spec.nodeNames();
-    if (pduTestRecord(state.spec, nodes[0]) == pduTestRecord(state.spec, nodes[1]))
+    if (haveSameOutlet(state.spec))
         report.block("setup.pdu.same", Message::tr("The same outlet is specified for both nodes."));
     if (report.needsPasswords)
         return report.withConclusion(StageState::Ready, Message::tr("PDU login not configured"));

@@ -108,7 +108,7 @@ void checkOwnership(const SetupState &state, const NodeName &node, StageReport &
         report.block(
             "setup.storage.metadata",
             Message::tr("%1 on %2 has no DRBD metadata.", {guest.backingDevice(), node.text()}));
-    if (survey.has("resource-file") && survey.has("two-primaries") != guest.migratesLive)
+    if (survey.has("resource-ours") && survey.has("two-primaries") != guest.migratesLive)
         report.block("setup.storage.mode",
                      Message::tr("%1 was created with the other DRBD mode. Select that mode again.",
                                  {guest.name}));

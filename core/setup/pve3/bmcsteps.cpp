@@ -143,15 +143,22 @@ void checkBmc(const SetupState &state, const SetupNode &node, StageReport &repor
             Message::tr("The BMC of %1 already has the address %2, which its web interface also "
                         "uses. Enter that address, or allow setup to replace it.",
                         {node.name.text(), present}));
-    if (QStringList{node.clusterAddress, peer.clusterAddress, peer.bmcHost,
-                    state.spec.quorumAddress}
+    if (QStringList{node.clusterAddress, peer.clusterAddress, node.replicationAddress,
+                    peer.replicationAddress, peer.bmcHost, state.spec.quorumAddress}
             .contains(node.bmcHost)
         && needsAddress(state, node))
         report.block(
             "setup.bmc.taken",
             Message::tr("The address %1 is already in use. Give the BMC of %2 its own address.",
                         {node.bmcHost, node.name.text()}));
-    if (bmcUserSlotFor(state, node) < 0)
+    // Without the list, every slot would seem free, and a new user would replace an existing one.
+    if (!survey.has("bmc-user"))
+        report.block(
+            "setup.bmc.users",
+            Message::tr(
+                "The BMC of %1 did not list its users. Check “ipmitool user list %2” there.",
+                {node.name.text(), survey.value("bmc-channel")}));
+    else if (bmcUserSlotFor(state, node) < 0)
         report.block("setup.bmc.full",
                      Message::tr("The BMC of %1 has no free user slot. Enter an existing user.",
                                  {node.name.text()}));

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/nodesstage.h"
 
+#include "core/setup/serversstage.h"
+
 #include <QHostAddress>
 
 namespace Core::Pve3
 {
-using namespace std::chrono_literals;
-
 namespace
 {
 const QList<Package> allPackages{ipmiPackage, iscsiPackage, drbdPackage, partedPackage};
@@ -31,15 +31,8 @@ StageReport checkNodes(const SetupState &state)
 {
     StageReport report;
     const QList<NodeName> nodes = state.spec.nodeNames();
-    const MachineSurvey &first = state.of(nodes[0]);
-    const MachineSurvey &second = state.of(nodes[1]);
     const bool isNew = !state.isConfigured(nodes[0]) || !state.isConfigured(nodes[1]);
-    if (first.has("boot-id") && first.value("boot-id") == second.value("boot-id"))
-        report.block("setup.same", Message::tr("Both node addresses point to the same server."));
-    if (std::chrono::abs(first.clockOffset - second.clockOffset) > 5s)
-        report.block("setup.clock",
-                     Message::tr("The clocks of the nodes are more than 5 s apart. Enable time "
-                                 "synchronization on both."));
+    checkServerPair(state, report);
     // On an existing cluster, each stage installs its own packages.
     if (!isNew)
         return report.withConclusion(StageState::Done, Message::tr("Servers checked"));

@@ -80,11 +80,7 @@ void checkOutletSettings(const SetupState &state, StageReport &report)
                          Message::tr("%1 is not installed on %2.",
                                      {spec.settings[pduAgentSetting()], node.name.text()}));
     }
-    const auto outlet = [](const SetupNode &node) {
-        return node.settings[pduSetting()].section(u'@', 1) + u' '
-            + node.settings[pduOutletSetting()];
-    };
-    if (outlet(spec.nodes[0]) == outlet(spec.nodes[1]))
+    if (haveSameOutlet(spec))
         report.block("setup.pdu.same", Message::tr("The same outlet is specified for both nodes."));
     static const QRegularExpression reserved(uR"(\b(agent|name|option)=)"_s);
     if (spec.settings[pduOptionsSetting()].contains(reserved))
@@ -151,14 +147,14 @@ StageReport checkOutlets(const SetupState &state)
 void addLoginSteps(const SetupState &state, const BmcPasswords &passwords, ActionPlan &plan)
 {
     for (const NodeName &victim : state.spec.nodeNames()) {
-        if (passwords.value(victim).view().isEmpty())
+        QList<NodeName> lacking = state.spec.nodeNames();
+        lacking.removeIf([&](const NodeName &node) { return canLogIn(state, node, victim); });
+        if (!lacking.isEmpty() && passwords.value(victim).view().isEmpty())
             block(plan, "setup.pdu.password",
                   Message::tr("The PDU password of %1 is required.", {victim.text()}));
-        for (const NodeName &node : state.spec.nodeNames()) {
-            if (!canLogIn(state, node, victim))
-                plan.steps.push_back(
-                    storeOutletPasswordStep(state.spec, node, victim, passwords.value(victim)));
-        }
+        for (const NodeName &node : std::as_const(lacking))
+            plan.steps.push_back(
+                storeOutletPasswordStep(state.spec, node, victim, passwords.value(victim)));
     }
 }
 
