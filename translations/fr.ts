@@ -24355,6 +24355,46 @@
         <source>The BMC of %1 did not list its users. Check “ipmitool user list %2” there.</source>
         <translation>Le BMC de %1 n’a pas fourni la liste de ses utilisateurs. Vérifiez «&#xa0;ipmitool user list %2&#xa0;» sur ce nœud.</translation>
     </message>
+    <message>
+        <source>DRBD cannot be read on %1: %2</source>
+        <translation>Impossible de lire l’état de DRBD sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 has not reported a DRBD state yet</source>
+        <translation>%1 n’a pas encore indiqué d’état DRBD</translation>
+    </message>
+    <message>
+        <source>%1 reports %2, but DRBD is stopped on %3</source>
+        <translation>%1 indique %2, mais DRBD est arrêté sur %3</translation>
+    </message>
+    <message>
+        <source>split brain: %1 changed on %2, and DRBD is stopped on %3</source>
+        <translation>split-brain&#xa0;: %1 modifiés sur %2, et DRBD est arrêté sur %3</translation>
+    </message>
+    <message>
+        <source>%1 reports %2, the DRBD state on %3 is unknown</source>
+        <translation>%1 indique %2, l’état de DRBD sur %3 est inconnu</translation>
+    </message>
+    <message>
+        <source>%1 has the only current copy, and its DRBD state is unknown</source>
+        <translation>%1 a la seule copie à jour, et son état DRBD est inconnu</translation>
+    </message>
+    <message>
+        <source>%1 may have the only current copy, and its DRBD state is unknown</source>
+        <translation>%1 a peut-être la seule copie à jour, et son état DRBD est inconnu</translation>
+    </message>
+    <message>
+        <source>%1 is at least %2 behind, and its DRBD state is unknown</source>
+        <translation>%1 a au moins %2 de retard, et son état DRBD est inconnu</translation>
+    </message>
+    <message>
+        <source>not replicating, the DRBD state on %1 is unknown</source>
+        <translation>pas de réplication, l’état de DRBD sur %1 est inconnu</translation>
+    </message>
+    <message>
+        <source>split brain: %1 changed on %2, and the DRBD state on %3 is unknown</source>
+        <translation>split-brain&#xa0;: %1 modifiés sur %2, et l’état de DRBD sur %3 est inconnu</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -32468,10 +32508,6 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
     <message>
         <source>unknown</source>
         <translation>inconnu</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>injoignable</translation>
     </message>
     <message>
         <source>unknown: LVM cannot read a Secondary</source>

@@ -62,7 +62,7 @@ QString changed(const Core::SplitSide &side)
 QString state(const Core::SplitSide &side)
 {
     if (!side.answers)
-        return Text::tr("unreachable");
+        return Text::tr("unknown");
     return QStringLiteral("%1, %2, %3")
         .arg(Core::word(side.state.connection), Core::word(side.state.role),
              Core::word(side.state.disk));

@@ -54,7 +54,8 @@ Expected<KeptState> readKeptSideState(Shell &shell, const Repair &repair)
     const auto read = [&](const ClusterSnapshot &now) -> Expected<void> {
         state.volumes = volumesOf(now, repair.keptNode(), repair.resource());
         if (state.volumes.isEmpty())
-            return undeterminedError(Message::tr("%1 is unreachable", {repair.keptNode().text()}));
+            return undeterminedError(
+                Message::tr("the DRBD state on %1 is unknown", {repair.keptNode().text()}));
         state.primary = state.volumes.first().role == Role::Primary;
         state.writtenKiB = kibWrittenTo(state.volumes);
         return {};

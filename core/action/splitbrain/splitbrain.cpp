@@ -212,7 +212,7 @@ Message missingFactText(const SplitBrain &brain)
         return Message::tr("the state of the resource is unknown on at least one node");
     for (const SplitSide &side : brain.sides) {
         if (!side.answers)
-            return Message::tr("unknown: %1 is unreachable", {side.node.text()});
+            return Message::tr("the DRBD state on %1 is unknown", {side.node.text()});
         // A side that still appears connected has an older report than its peer, so its out-of-sync
         // count does not include its own writes.
         if (isConnected(side.state.connection))

@@ -199,6 +199,26 @@ void addInconsistencyAdvice(Problem &problem, const ReplicationView &view)
     }
 }
 
+// Gives the reason if a reachable node does not report its DRBD state.
+void addUnreadDrbdCause(Problem &problem, const ReplicationView &view,
+                        const ClusterSnapshot &snapshot)
+{
+    for (const NodeName &name : nodesOf(snapshot)) {
+        const Machine &node = machineOf(snapshot, name);
+        const bool mayHaveCopy = view.sides.contains(name) || view.sides.size() < 2;
+        if (!mayHaveCopy || !isMachineReachable(node) || node.drbd.known())
+            continue;
+        const std::optional<Error> &error = node.drbd.error ? node.drbd.error : node.contact.error;
+        if (!error && !problem.cause.isEmpty())
+            continue;
+        problem.cause = error
+            ? Message::tr("DRBD cannot be read on %1: %2", {name.text(), MessageList{error->what}})
+            : Message::tr("%1 has not reported a DRBD state yet", {name.text()});
+        if (node.drbd.error && !problem.evidence.contains(node.drbd.evidence))
+            problem.evidence << node.drbd.evidence;
+    }
+}
+
 Problem resourceProblem(const ReplicationView &view, ProblemKind kind)
 {
     const bool hasDiverged = kind == ProblemKind::SplitBrain || kind == ProblemKind::Diverging;
@@ -230,6 +250,10 @@ Problems drbdProblems(const QList<ReplicationView> &replication, const QList<Apa
             offerAttach(problem, view);
         if (problem.kind == ProblemKind::OutOfSync)
             addInconsistencyAdvice(problem, view);
+        // A resync and a lost disk are known from one side, and a new system has no DRBD yet.
+        if (problem.kind != ProblemKind::Resync && problem.kind != ProblemKind::DiskLost
+            && !view.copies.isNewerLost)
+            addUnreadDrbdCause(problem, view, snapshot);
         problem.isPassing
             = problem.kind == ProblemKind::Resync && !(view.sync && view.sync->stalled);
         problems << problem;

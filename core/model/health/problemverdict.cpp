@@ -43,11 +43,11 @@ ProblemRefs likeFirst(const ProblemRefs &problems)
     });
 }
 
-QStringList namesOf(const ProblemRefs &problems, QString Problem::*field = &Problem::name)
+QStringList namesOf(const ProblemRefs &problems)
 {
     QStringList names;
     for (const Problem *problem : problems)
-        names << problem->*field;
+        names << problem->name;
     names.removeDuplicates();
     return names;
 }
@@ -80,7 +80,7 @@ Verdict verdictOnFirst(const ProblemRefs &problems)
     if (lacksFacts)
         return unknownStateVerdict(first.detail(), first.evidence);
     const ProblemRefs others = thoseWith(likeFirst(problems), [&first](const Problem &other) {
-        return other.subject != first.subject && !other.subject.isEmpty()
+        return other.subject != first.subject && !other.name.isEmpty()
             && other.title != first.title;
     });
     if (others.isEmpty())
@@ -88,8 +88,7 @@ Verdict verdictOnFirst(const ProblemRefs &problems)
     return verdictOnSeveral(
         ProblemRefs{&first} + others,
         Message::tr("%1 (also affected: %2)",
-                    {MessageList{first.title},
-                     shortList(namesOf(others, &Problem::subject), subjectsInHeadline - 1)}),
+                    {MessageList{first.title}, shortList(namesOf(others), subjectsInHeadline - 1)}),
         first.detail());
 }
 

@@ -170,27 +170,63 @@ NodeName interruptedResyncTarget(const Side &side, const NodeName &absent)
     return side.resource->peers.value(0).disk == DiskState::Inconsistent ? absent : NodeName();
 }
 
-// The other node answers, but does not have the resource up.
-void assessStoppedPeer(ReplicationView &view, const Side &side, const NodeName &stopped)
+// The summaries of a resource that only one node reports, by what is known of the other node.
+struct AbsenceTexts {
+    const char *stillConnected; // the reporting node, its connection state, the other node
+    const char *hasOnlyCopy;
+    const char *mayHaveOnlyCopy;
+    const char *isBehind;
+    const char *notReplicating;
+    const char *splitBrain; // the amount changed, the reporting node, the other node
+};
+
+constexpr AbsenceTexts unreachablePeerTexts{
+    .stillConnected = QT_TRANSLATE_NOOP("Core", "%1 reports %2, %3 is unreachable"),
+    .hasOnlyCopy = QT_TRANSLATE_NOOP("Core", "%1 is unreachable and has the only current copy"),
+    .mayHaveOnlyCopy
+    = QT_TRANSLATE_NOOP("Core", "%1 is unreachable and may have the only current copy"),
+    .isBehind = QT_TRANSLATE_NOOP("Core", "%1 is unreachable and at least %2 behind"),
+    .notReplicating = QT_TRANSLATE_NOOP("Core", "not replicating, %1 is unreachable"),
+    .splitBrain
+    = QT_TRANSLATE_NOOP("Core", "split brain: %1 changed on %2, and %3 is unreachable")};
+
+constexpr AbsenceTexts stoppedPeerTexts{
+    .stillConnected = QT_TRANSLATE_NOOP("Core", "%1 reports %2, but DRBD is stopped on %3"),
+    .hasOnlyCopy
+    = QT_TRANSLATE_NOOP("Core", "%1 has the only current copy, and DRBD is stopped there"),
+    .mayHaveOnlyCopy
+    = QT_TRANSLATE_NOOP("Core", "%1 may have the only current copy, and DRBD is stopped there"),
+    .isBehind = QT_TRANSLATE_NOOP("Core", "%1 is at least %2 behind, and DRBD is stopped there"),
+    .notReplicating = QT_TRANSLATE_NOOP("Core", "not replicating, DRBD is stopped on %1"),
+    .splitBrain
+    = QT_TRANSLATE_NOOP("Core", "split brain: %1 changed on %2, and DRBD is stopped on %3")};
+
+constexpr AbsenceTexts unreadPeerTexts{
+    .stillConnected = QT_TRANSLATE_NOOP("Core", "%1 reports %2, the DRBD state on %3 is unknown"),
+    .hasOnlyCopy
+    = QT_TRANSLATE_NOOP("Core", "%1 has the only current copy, and its DRBD state is unknown"),
+    .mayHaveOnlyCopy
+    = QT_TRANSLATE_NOOP("Core", "%1 may have the only current copy, and its DRBD state is unknown"),
+    .isBehind
+    = QT_TRANSLATE_NOOP("Core", "%1 is at least %2 behind, and its DRBD state is unknown"),
+    .notReplicating = QT_TRANSLATE_NOOP("Core", "not replicating, the DRBD state on %1 is unknown"),
+    .splitBrain = QT_TRANSLATE_NOOP(
+        "Core", "split brain: %1 changed on %2, and the DRBD state on %3 is unknown")};
+
+const AbsenceTexts &absenceTextsFor(const Machine &other)
 {
-    const char *text = QT_TRANSLATE_NOOP("Core", "not replicating, DRBD is stopped on %1");
-    if (view.copies.isNewerOn(stopped))
-        text = QT_TRANSLATE_NOOP("Core", "%1 has the only current copy, and DRBD is stopped there");
-    else if (side.resource->disk == DiskState::Consistent)
-        text = QT_TRANSLATE_NOOP("Core",
-                                 "%1 may have the only current copy, and DRBD is stopped there");
-    else if (side.outOfSync().value > 0 && view.copies.isOlderOn(stopped))
-        text = QT_TRANSLATE_NOOP("Core", "%1 is at least %2 behind, and DRBD is stopped there");
-    setReplicationVerdict(view, VerdictState::Warning, text, {stopped.text(), side.outOfSync()});
+    if (!isMachineReachable(other))
+        return unreachablePeerTexts;
+    return other.drbd.known() ? stoppedPeerTexts : unreadPeerTexts;
 }
 
 // One side is absent, so the evidence comes from the other side only.
 void assessOneSide(ReplicationView &view, const Side &side, const Machine &other)
 {
     const NodeName &absent = other.name;
+    const AbsenceTexts &texts = absenceTextsFor(other);
     if (isConnected(side.connection())) {
-        setReplicationVerdict(view, VerdictState::Unknown,
-                              QT_TRANSLATE_NOOP("Core", "%1 reports %2, %3 is unreachable"),
+        setReplicationVerdict(view, VerdictState::Unknown, texts.stillConnected,
                               {side.node.text(), word(side.connection()), absent.text()});
     } else if (const NodeName waits = interruptedResyncTarget(side, absent); !waits.isEmpty()) {
         setReplicationVerdict(view, VerdictState::Warning,
@@ -201,42 +237,46 @@ void assessOneSide(ReplicationView &view, const Side &side, const Machine &other
             view, VerdictState::Warning,
             QT_TRANSLATE_NOOP("Core", "%1 has a new system, without this resource"),
             {absent.text()});
-    } else if (freshFact(other, other.drbd)) {
-        assessStoppedPeer(view, side, absent);
     } else if (view.copies.isNewerOn(absent)) {
-        setReplicationVerdict(
-            view, VerdictState::Warning,
-            QT_TRANSLATE_NOOP("Core", "%1 is unreachable and has the only current copy"),
-            {absent.text()});
+        setReplicationVerdict(view, VerdictState::Warning, texts.hasOnlyCopy, {absent.text()});
     } else if (side.resource->disk == DiskState::Consistent) {
-        setReplicationVerdict(
-            view, VerdictState::Warning,
-            QT_TRANSLATE_NOOP("Core", "%1 is unreachable and may have the only current copy"),
-            {absent.text()});
+        setReplicationVerdict(view, VerdictState::Warning, texts.mayHaveOnlyCopy, {absent.text()});
     } else if (side.outOfSync().value == 0 || !view.copies.isOlderOn(absent)) {
-        setReplicationVerdict(view, VerdictState::Warning,
-                              QT_TRANSLATE_NOOP("Core", "not replicating, %1 is unreachable"),
-                              {absent.text()});
+        setReplicationVerdict(view, VerdictState::Warning, texts.notReplicating, {absent.text()});
     } else {
         // DRBD's counter includes both verification differences and later writes.
-        setReplicationVerdict(view, VerdictState::Warning,
-                              QT_TRANSLATE_NOOP("Core", "%1 is unreachable and at least %2 behind"),
+        setReplicationVerdict(view, VerdictState::Warning, texts.isBehind,
                               {absent.text(), side.outOfSync()});
     }
 }
 
-// The peer is unreachable, but this side's log shows a split brain. The amount changed on the peer
-// is unknown, but not zero.
-void assessSplitBrain(ReplicationView &view, const Side &side, const NodeName &absent,
+// The peer is absent, but this side's log shows a split brain. The amount changed on the peer is
+// unknown, but not zero.
+void assessSplitBrain(ReplicationView &view, const Side &side, const Machine &other,
                       const Apart &apart)
 {
     if (apart.kind != DisconnectCause::SplitBrain)
         return;
-    setReplicationVerdict(
-        view, VerdictState::Bad,
-        QT_TRANSLATE_NOOP("Core", "split brain: %1 changed on %2, and %3 is unreachable"),
-        {side.outOfSync(), side.node.text(), absent.text()});
+    setReplicationVerdict(view, VerdictState::Bad, absenceTextsFor(other).splitBrain,
+                          {side.outOfSync(), side.node.text(), other.name.text()});
     view.evidence << apart.evidence;
+}
+
+// The sides in the view are earlier reports.
+void assessNoSide(ReplicationView &view, const ClusterSnapshot &snapshot)
+{
+    QStringList unread;
+    for (const NodeName &node : view.sides.keys()) {
+        if (isMachineReachable(machineOf(snapshot, node)))
+            unread << node.text();
+    }
+    if (unread.isEmpty())
+        setReplicationVerdict(view, VerdictState::Unknown,
+                              QT_TRANSLATE_NOOP("Core", "no node with this resource is reachable"));
+    else
+        setReplicationVerdict(view, VerdictState::Unknown,
+                              QT_TRANSLATE_NOOP("Core", "the DRBD state on %1 is unknown"),
+                              {unread.join(u", ")});
 }
 
 void assessBothSides(ReplicationView &view, const Side &a, const Side &b, const Apart &apart)
@@ -256,17 +296,12 @@ void assessBothSides(ReplicationView &view, const Side &a, const Side &b, const 
 void assessSides(ReplicationView &view, const Sides &sides, const Machine &other,
                  const Apart &apart)
 {
-    const NodeName &absent = other.name;
-    if (sides.isEmpty()) {
-        setReplicationVerdict(view, VerdictState::Unknown,
-                              QT_TRANSLATE_NOOP("Core", "no node with this resource is reachable"),
-                              {});
-    } else if (assessDiskStates(view, sides) || assessResync(view, sides, absent)) {
+    if (assessDiskStates(view, sides) || assessResync(view, sides, other.name))
         return;
-    } else if (sides.size() == 1) {
+    if (sides.size() == 1) {
         assessOneSide(view, sides.first(), other);
         if (sides.first().connection() == DrbdConnection::StandAlone)
-            assessSplitBrain(view, sides.first(), absent, apart);
+            assessSplitBrain(view, sides.first(), other, apart);
     } else {
         assessBothSides(view, sides[0], sides[1], apart);
     }
@@ -305,7 +340,10 @@ QList<ReplicationView> replicationOf(const ClusterSnapshot &snapshot)
                 absent = node;
         }
         view.copies = compareCopies(view, apart.value(view.name), snapshot);
-        assessSides(view, fresh, machineOf(snapshot, absent), apart.value(view.name));
+        if (fresh.isEmpty())
+            assessNoSide(view, snapshot);
+        else
+            assessSides(view, fresh, machineOf(snapshot, absent), apart.value(view.name));
     }
     return views.values();
 }

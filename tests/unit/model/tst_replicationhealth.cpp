@@ -231,6 +231,52 @@ private slots:
                  QStringLiteral("r2: not replicating, node2 is unreachable"));
     }
 
+    void aReachableNodeWhoseDrbdCannotBeReadIsNotUnreachable_data()
+    {
+        QTest::addColumn<ClusterSnapshot>("snapshot");
+        QTest::addColumn<QString>("headline");
+        const auto row = [](const char *headline, ClusterSnapshot s) {
+            s.machines[node(2)].drbd.error
+                = Error{ErrorKind::CommandFailed, message("Permission denied"), {}};
+            QTest::newRow(headline) << s << QString::fromUtf8(headline);
+        };
+        ClusterSnapshot s = healthy();
+        row("r1: node1 reports Connected, the DRBD state on node2 is unknown (also affected: r2)",
+            s);
+        part(s, DrbdConnection::StandAlone, 0, 0);
+        row("r2: not replicating, the DRBD state on node2 is unknown", s);
+        ClusterSnapshot waiting = s;
+        drbd(waiting, 1, 2).disk = DiskState::Consistent;
+        drbd(waiting, 1, 2).role = Role::Secondary;
+        row("r2: node2 has the only current copy, and its DRBD state is unknown", waiting);
+        part(s, DrbdConnection::StandAlone, 4096, 8192);
+        DrbdLogEntry line;
+        line.kind = DrbdLogKind::SplitBrain;
+        line.minor = 2;
+        s.machines[node(1)].drbdLog = observedFact(node(1), "drbd-log", DrbdLog{{line}});
+        row("r2: split brain: 4.0 KiB changed on node1, and the DRBD state on node2 is unknown", s);
+        s = healthy();
+        silence(s, 1);
+        row("r1: the DRBD state on node2 is unknown (also affected: r2)", s);
+    }
+
+    void aReachableNodeWhoseDrbdCannotBeReadIsNotUnreachable()
+    {
+        QFETCH(const ClusterSnapshot, snapshot);
+        const Verdict verdict = healthOf(snapshot).data;
+        QTEST(rendered(verdict.headline, QLocale::c()), "headline");
+        QVERIFY(rendered(verdict.reason)
+                    .startsWith(u"DRBD cannot be read on node2: Permission denied"));
+    }
+
+    void aPeerThatHasStoppedTheResourceIsNotUnreachable()
+    {
+        ClusterSnapshot s = healthy();
+        s.machines[node(2)].drbd.value->resources.removeLast();
+        QCOMPARE(rendered(healthOf(s).data.headline),
+                 QStringLiteral("r2: node1 reports Connected, but DRBD is stopped on node2"));
+    }
+
     void verifyDifferencesAreNotCountedAsWrites()
     {
         ClusterSnapshot s = healthy();

@@ -158,6 +158,17 @@ private slots:
         }
     }
 
+    void theHeadlineNamesEachSettingAsItIsWritten()
+    {
+        const ClusterSnapshot snapshot
+            = pvePairWith({{u"datacenter.cfg"_s, "future: 1\n"},
+                           {u"ha/rules.cfg"_s, "rack-affinity: r\n\tresources vm:100\n"}},
+                          u"dash"_s);
+        const QString headline = logText(PacemakerPair::freshHealth(snapshot).nextFailure.headline);
+        QVERIFY2(headline.endsWith(u"future (also affected: type=rack-affinity)"),
+                 qPrintable(headline));
+    }
+
     void anAcceptedSettingCountsAsChecked()
     {
         ClusterSnapshot snapshot
