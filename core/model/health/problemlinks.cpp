@@ -261,6 +261,8 @@ bool explains(const Problem &cause, const Problem &effect)
         return followsFromGuest(cause, effect);
     if (cause.kind == ProblemKind::MachineUnreadable) // a quorum server has no `node`
         return !cause.node.isEmpty() && lacksFactFrom(cause.node, effect);
+    if (cause.kind == ProblemKind::CorosyncConfBroken)
+        return effect.kind == ProblemKind::ConfigurationsDiffer;
     const bool waitsForDisk = cause.kind == ProblemKind::DiskLost
         && effect.kind == ProblemKind::GuestDown && effect.resource == cause.resource;
     // Its DRBD clone is stopped for the same reason, and that problem would hide the way out.
