@@ -8,7 +8,7 @@ binome_test_folder(gui PRECOMPILED binome_gui LIBS binome_app binome_translation
     ENVIRONMENT QT_QPA_PLATFORM=offscreen POSIX_ONLY tst_desktop tst_desktopnotifier tst_updatetls)
 add_dependencies(gui_tests binome)
 
-# Renders the sample situations into a folder for review: gui_pictures FOLDER [actions|cluster|conf|console|help|manual]
+# Renders the sample situations into a folder for review: gui_pictures FOLDER [actions|cluster|conf|console|help|manual|emergencies]
 add_executable(gui_pictures pictures.cpp actionpictures.cpp confpictures.cpp manualpictures.cpp)
 binome_together(gui_pictures)
 target_precompile_headers(gui_pictures REUSE_FROM binome_gui)

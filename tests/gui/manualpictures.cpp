@@ -16,6 +16,7 @@
 #include "gui/training/exercisepanel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/emergencysample.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/manualsample.h"
 #include "tests/gui/pveworkdaysource.h"
@@ -288,10 +289,17 @@ void paintFrontPage(Gui::Theme &theme, const QDir &folder)
     picture.save(folder.filePath(QStringLiteral("../overview.png")), "PNG", 0);
 }
 
-// node2 was fenced, and its guest without HA is down.
-void paintIncident(Gui::Theme &theme, const QDir &folder)
+struct FailureScene {
+    const char *chapter;
+    Core::ClusterSnapshot before;
+    Core::ClusterSnapshot after;
+    const char *page = nullptr; // the overview
+};
+
+// The whole window, three minutes after the failure.
+void paintFailure(Gui::Theme &theme, const QDir &folder, const FailureScene &scene)
 {
-    Measured<SampleCluster::Source> source(completed(SampleCluster::healthy()));
+    Measured<SampleCluster::Source> source(completed(scene.before));
     source.pass(-std::chrono::minutes(40));
     FakeAction::Source actions;
     Gui::MainWindow window(theme);
@@ -299,10 +307,12 @@ void paintIncident(Gui::Theme &theme, const QDir &folder)
     source.pass(std::chrono::minutes(40));
     window.resize(1280, 800);
     window.show();
-    measure(source, SampleCluster::fencedNode2());
+    if (scene.page)
+        window.showPanel(QString::fromLatin1(scene.page));
+    measure(source, scene.after);
     source.pass(std::chrono::minutes(3));
-    measure(source, SampleCluster::fencedNode2());
-    save(window, folder, QStringLiteral("start"));
+    measure(source, scene.after);
+    save(window, folder, QString::fromLatin1(scene.chapter));
 }
 } // namespace
 
@@ -310,7 +320,10 @@ void paintManual(Gui::Theme &theme, const QDir &folder)
 {
     folder.mkpath(QStringLiteral("."));
     paintFrontPage(theme, folder);
-    paintIncident(theme, folder);
+    paintFailure(theme, folder,
+                 {.chapter = "start",
+                  .before = SampleCluster::healthy(),
+                  .after = SampleCluster::fencedNode2()});
     paintIncidentsPage(theme, folder);
     paintResync(theme, folder);
     paintConfigurationChange(theme, folder);
@@ -321,4 +334,21 @@ void paintManual(Gui::Theme &theme, const QDir &folder)
     Gui::SplitBrainDialog dialog(theme, split);
     dialog.show();
     save(dialog, folder, QStringLiteral("split-brain"));
+}
+
+void paintEmergencies(Gui::Theme &theme, const QDir &folder)
+{
+    using namespace EmergencySample;
+    folder.mkpath(QStringLiteral("."));
+    const Core::ClusterSnapshot healthy = SampleCluster::healthy();
+    const QList<FailureScene> scenes{
+        {.chapter = "failed-node", .before = withGuestOnNode2(healthy), .after = unfencedNode2()},
+        {.chapter = "replace-node", .before = healthy, .after = reinstalledNode2()},
+        {.chapter = "replace-disk",
+         .before = healthy,
+         .after = disklessNode2(),
+         .page = "replication"},
+        {.chapter = "troubleshooting", .before = healthy, .after = unreachableMachines()}};
+    for (const FailureScene &scene : scenes)
+        paintFailure(theme, folder, scene);
 }

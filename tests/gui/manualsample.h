@@ -29,8 +29,8 @@ inline void addFencing(Core::ClusterSnapshot &snapshot, int id)
 
     Core::Machine &machine = snapshot.machines[node(id)];
     const Core::NodeName peer = node(3 - id);
-    const std::optional<Core::BmcState> power = machine.bmc.first().value;
-    machine.bmc.insert(peer, {power, {}, {peer, Core::powerProbe(node(id))}});
+    const Core::Observed<Core::BmcState> power = machine.bmc.first();
+    machine.bmc.insert(peer, {power.value, power.error, {peer, Core::powerProbe(node(id))}});
 }
 
 inline void addResources(Core::Machine &machine, qint64 usedGiB)

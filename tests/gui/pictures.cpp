@@ -228,11 +228,14 @@ int main(int argc, char **argv)
         if (language == QStringLiteral("fr") && french.load(QStringLiteral(":/i18n/fr.qm")))
             app.installTranslator(&french);
         QLocale::setDefault(QLocale(language));
-        if (part == QStringLiteral("manual")) {
+        if (part == QStringLiteral("manual") || part == QStringLiteral("emergencies")) {
             theme.choose(Gui::ThemeChoice::Light);
             theme.setReduceMotion(true);
             theme.applyTo(app);
-            paintManual(theme, QDir(folder.filePath(language + QStringLiteral("/pictures"))));
+            const QDir pictures(folder.filePath(language + QStringLiteral("/pictures")));
+            if (part == QStringLiteral("manual"))
+                paintManual(theme, pictures);
+            paintEmergencies(theme, pictures);
             continue;
         }
         for (const auto choice : {Gui::ThemeChoice::Light, Gui::ThemeChoice::Dark}) {
