@@ -9,7 +9,7 @@
 namespace Core
 {
 // The first signal only calls `handler` from the main event loop; the second terminates the program
-// at once. Call once, after creating the QCoreApplication. On Windows this covers only Ctrl+C: a
-// GUI program is asked to quit by a window message, which Qt handles.
+// at once. Call once, after creating the QCoreApplication. On Windows this covers Ctrl+C, and a
+// closed terminal, which leaves 5 s. Qt handles the message that asks a GUI program to quit.
 void onEndSignal(std::function<void()> handler);
 } // namespace Core

@@ -15,14 +15,28 @@ namespace
 std::function<void()> endSignalHandler;
 std::atomic<bool> wasEndRequested = false;
 
+// Returns false if the end was already requested.
+bool requestEnd()
+{
+    if (wasEndRequested.exchange(true))
+        return false;
+    QMetaObject::invokeMethod(
+        qApp, [] { endSignalHandler(); }, Qt::QueuedConnection);
+    return true;
+}
+
 // Runs on a thread that Windows creates. Returning FALSE terminates the program at once.
 BOOL WINAPI handleConsoleEvent(DWORD event)
 {
-    if ((event != CTRL_C_EVENT && event != CTRL_BREAK_EVENT) || wasEndRequested.exchange(true))
-        return FALSE;
-    QMetaObject::invokeMethod(
-        qApp, [] { endSignalHandler(); }, Qt::QueuedConnection);
-    return TRUE;
+    if (event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT)
+        return requestEnd() ? TRUE : FALSE;
+    if (event == CTRL_CLOSE_EVENT) {
+        // Any return from this event terminates the program. The wait ends when the main thread
+        // exits, or when Windows gives up after 5 s.
+        requestEnd();
+        ::Sleep(INFINITE);
+    }
+    return FALSE;
 }
 } // namespace
 

@@ -29,6 +29,14 @@ QString socketName(const QString &folder)
     const bool folderExists = !runtime.isEmpty() && runtime.size() < 60 && QDir(runtime).exists();
     return folderExists ? runtime + u'/' + name : name;
 }
+
+// On Windows, QLockFile records COMPUTERNAME, which is in upper case and at most 15 characters
+// long.
+bool isThisComputer(const QString &lockHost)
+{
+    return lockHost == QSysInfo::machineHostName()
+        || (!lockHost.isEmpty() && lockHost == qEnvironmentVariable("COMPUTERNAME"));
+}
 } // namespace
 
 OneInstance::OneInstance(const QString &folder, std::chrono::milliseconds replyTimeout)
@@ -84,7 +92,7 @@ bool OneInstance::canFirstInstanceRespond()
     QString host;
     QString program;
     return m_lock.error() == QLockFile::LockFailedError && !m_deadline.hasExpired()
-        && m_lock.getLockInfo(&process, &host, &program) && host == QSysInfo::machineHostName();
+        && m_lock.getLockInfo(&process, &host, &program) && isThisComputer(host);
 }
 
 void OneInstance::retry()

@@ -19,6 +19,14 @@ window=$SOURCES/qt6-base/src/plugins/platforms/windows/qwindowswindow.cpp
 sed -i 's/GpuDescription::detect().gpuSuitableScreen/QString()/' "$window"
 grep -q 'forceToScreen = QString();' "$window"
 
+# Qt 6.4 decrypts the same data forever after an error that it has no branch for, such as SEC_E_DECRYPT_FAILURE with
+# TLS 1.3, and treats SEC_E_INVALID_TOKEN as impossible. Both now take the branch that closes the connection.
+schannel=$SOURCES/qt6-base/src/plugins/tls/schannel/qtls_schannel.cpp
+sed -i -e 's/else if (status == SEC_E_INVALID_TOKEN) {/else if (false) {/' \
+    -e 's/else if (status == SEC_E_MESSAGE_ALTERED) {/else if (FAILED(status)) {/' "$schannel"
+grep -q 'else if (false) {' "$schannel"
+grep -q 'else if (FAILED(status)) {' "$schannel"
+
 off()
 {
     local feature

@@ -5,6 +5,7 @@
 
 #include <QDir>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -93,6 +94,24 @@ private slots:
         QVERIFY(held.lock());
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("nobody answers")));
         const ProgramLaunch start(clusters(), {}, 300ms);
+        QTRY_COMPARE_WITH_TIMEOUT(start.becameFirstInstance.size(), 1, 30'000);
+    }
+
+    // On Windows, the lock has this variable instead of the host name.
+    void anInstanceUnderTheComputerNameIsAwaited()
+    {
+        const QByteArray ownName = qgetenv("COMPUTERNAME");
+        const auto restore = qScopeGuard([&ownName] { qputenv("COMPUTERNAME", ownName); });
+        qputenv("COMPUTERNAME", "FRONT-DESK-OF-Z");
+        QFile lock(clusters() + QStringLiteral("/../window.lock"));
+        QVERIFY(lock.open(QIODevice::WriteOnly));
+        lock.write(QByteArray::number(QCoreApplication::applicationPid() + 1)
+                   + "\nbinome\nFRONT-DESK-OF-Z\n");
+        QVERIFY(lock.flush());
+        QTest::failOnWarning(QRegularExpression(QStringLiteral("nobody answers")));
+        const ProgramLaunch start(clusters());
+        QCOMPARE(start.becameFirstInstance.size(), 0);
+        QVERIFY(lock.remove());
         QTRY_COMPARE_WITH_TIMEOUT(start.becameFirstInstance.size(), 1, 30'000);
     }
 
