@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/nodejobs.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/jobjson.h"
 #include "core/parse/updaterecord.h"
 
@@ -9,6 +10,20 @@ namespace Core
 {
 namespace
 {
+QList<Message> remainingUpdateStages(const UpdateRecord &record)
+{
+    const QList<Argument> name{record.node.text()};
+    QList<Message> stages;
+    if (record.phase == UpdatePhase::Upgrading)
+        stages << Message::tr("Upgrade %1", name);
+    stages << Message::tr("Return %1 to service", name);
+    if (firstWith(record.guests, &UpdatedGuest::home, record.node))
+        stages << Message::tr("Move the guests of %1 back", name);
+    if (record.node == record.first)
+        stages << Message::tr("Update the other node, if it needs it");
+    return stages;
+}
+
 Job jobOfUpdateRecord(const QByteArray &text)
 {
     Job job{.intent = {JobKind::Update},
@@ -25,6 +40,7 @@ Job jobOfUpdateRecord(const QByteArray &text)
     if (record->isUntouched)
         job.phase = Message::tr("Prepare %1 for its update", {job.node.text()});
     job.progress = record->progress();
+    job.remaining = remainingUpdateStages(*record);
     return job;
 }
 

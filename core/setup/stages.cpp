@@ -65,6 +65,7 @@ ActionPlan emptyPlan(const Stage &stage, const SetupSpec &spec)
     plan.touches = spec.nodeNames();
     plan.confirmation.kind = ConfirmationKind::OneClick;
     plan.needs = UserRole::Administrator;
+    plan.job = jobOfStage(stage);
     return plan;
 }
 
@@ -95,8 +96,9 @@ QString newDiskOperand(const Stage &stage, const SetupSpec &spec)
 void describeStageJob(const Stage &stage, StageDirection direction, const StageRequest &request,
                       ActionPlan &plan)
 {
-    plan.job.subject = QString::fromLatin1(stage.id);
-    plan.job.kind = plan.job.subject == u"replace-disk" ? JobKind::DiskReplacement : JobKind::Setup;
+    // A stage may take over the plan of a verb, which has its own kind.
+    plan.job.kind = jobOfStage(stage).kind;
+    plan.job.subject = jobOfStage(stage).subject;
     plan.job.undoesStage = direction == StageDirection::Undo;
     plan.job.newDisk = newDiskOperand(stage, request.state.spec);
     // A console that was killed during the last step leaves the record of a stage that is done.
@@ -194,6 +196,13 @@ struct SurveyingPlanner {
     }
 };
 } // namespace
+
+JobIntent jobOfStage(const Stage &stage)
+{
+    const QString id = QString::fromLatin1(stage.id);
+    return {.kind = id == u"replace-disk" ? JobKind::DiskReplacement : JobKind::Setup,
+            .subject = id};
+}
 
 StageReport checkStage(const Stage &stage, const SetupState &state)
 {

@@ -7,6 +7,7 @@
 // The stages of the setup, their checks and their plans. Pure; any thread.
 namespace Core
 {
+JobIntent jobOfStage(const Stage &stage);
 StageReport checkStage(const Stage &stage, const SetupState &state);
 
 enum class StageDirection : quint8 { Apply, Undo };

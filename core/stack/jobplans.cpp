@@ -103,6 +103,23 @@ void addRecordRemoval(ActionPlan &plan, const Job &job, const ClusterSnapshot &s
     plan.steps.push_back(step);
 }
 
+void describeWhatRemains(ActionPlan &plan, const Job &job, const ClusterSnapshot &snapshot)
+{
+    if (!job.remaining.isEmpty())
+        warn(plan, "job.remaining", stillToDoText(job.remaining));
+    for (const Message &leftover : job.leftovers)
+        warn(plan, "job.leftover", leftover);
+    // The record of an earlier release does not say what it has left.
+    if (job.intent.kind == JobKind::Restore && job.remaining.isEmpty())
+        warn(plan, "job.held",
+             Message::tr("If %1 is held, it takes no guest until you run Restore redundancy again",
+                         {job.node.text()}));
+    if (job.intent.kind == JobKind::Update && kindOf(snapshot).isInMaintenance(job.node, snapshot))
+        warn(plan, "job.leftover",
+             Message::tr("%1 stays in standby or in maintenance until you end it",
+                         {job.node.text()}));
+}
+
 ActionPlan finishingJob(ActionPlan plan, const QString &id)
 {
     plan.finishesJobs << id;
@@ -159,15 +176,21 @@ ActionPlan planJobResumption(const QString &id, const ClusterSnapshot &snapshot)
     if (kind == JobKind::Drill)
         return planEndOfDrill(plan, *job, snapshot);
     if (kind == JobKind::Restore && verb && verb->kind == VerbKind::RestoreNode) {
-        ActionPlan remaining = planVerb(*verb, snapshot);
-        if (!hasNothingToRestore(remaining))
-            return remaining;
-        note(plan, "job.over", remaining.findings.first().text);
-        addRecordRemoval(plan, *job, snapshot);
-        return plan;
+        ActionPlan remaining = planVerb({verb->kind, verb->node}, snapshot);
+        return hasNothingToRestore(remaining) ? planJobClosing(id, snapshot) : remaining;
     }
     block(plan, "job.elsewhere",
           Message::tr("Run “%1” again to resume this job", {MessageList{job->title}}));
+    return plan;
+}
+
+ActionPlan planJobClosing(const QString &id, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = emptyJobPlan(Message::tr("Finish the job “%1”", {id}), id, snapshot);
+    if (const std::optional<Job> job = findStoppedJob(plan, id, snapshot)) {
+        note(plan, "job.over", Message::tr("The job has nothing left to do"));
+        addRecordRemoval(plan, *job, snapshot);
+    }
     return plan;
 }
 
@@ -187,10 +210,7 @@ ActionPlan planJobAbandonment(const QString &id, const ClusterSnapshot &snapshot
         warn(plan, "job.stopped",
              Message::tr(
                  "The HA guests that this job stopped will stay stopped until you start them"));
-    if (job->intent.kind == JobKind::Restore)
-        warn(plan, "job.held",
-             Message::tr("If %1 is held, it takes no guest until you run Restore redundancy again",
-                         {job->node.text()}));
+    describeWhatRemains(plan, *job, snapshot);
     if (job->leavesNodeUnfit)
         warn(plan, "job.unfit",
              Message::tr("%1 may be partly upgraded. Check its packages before it runs guests",

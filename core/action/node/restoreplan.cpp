@@ -6,11 +6,14 @@
 #include "core/action/node/restoresteps.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
+#include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/volumecopies.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/plan/jobstages.h"
 
 namespace Core
 {
@@ -123,16 +126,30 @@ bool addHold(RestoreDraft &draft)
     return hold.has_value();
 }
 
+Message admissionStage(const NodeName &node)
+{
+    return Message::tr("Check %1 and allow guests", {node.text()});
+}
+
 ActionPlan withMovesBack(ActionPlan plan, const RestoreStack &stack, const Verb &verb,
                          const QList<GuestView> &guests)
 {
     if (!plan.blocked()) {
-        for (const GuestView &guest : guests) {
-            if (plan.changes.guests.contains(guest.id))
-                continue;
+        QList<GuestView> moving = guests;
+        moving.removeIf(
+            [&plan](const GuestView &guest) { return plan.changes.guests.contains(guest.id); });
+        closeStage(plan.steps, admissionStage(verb.node));
+        QStringList away;
+        for (const GuestView &guest : std::as_const(moving))
+            away << guestName(guest);
+        for (const GuestView &guest : std::as_const(moving)) {
             expectMigration(plan, {guest}, verb.node);
             plan.steps.push_back(moveBackStep(stack, guest, verb.node));
+            plan.steps.back().info.undoes = Message::tr("These guests are not back on %1: %2",
+                                                        {verb.node.text(), shortList(away)});
+            away.removeFirst();
         }
+        closeStage(plan.steps, moveBackStage());
     }
     return withCompletion(std::move(plan), [&stack, verb, guests](const ActionPlan &completed) {
         return withMovesBack(completed, stack, verb, guests);
@@ -224,13 +241,17 @@ void addRestorationSteps(RestoreDraft &draft)
         = waiting.isEmpty() ? addHold(draft) : draft.holdOn(draft.node()) != NodeHold::None;
     if (draft.stack.replicas)
         draft.stack.replicas->addPause(draft);
+    closeStage(draft.plan.steps, Message::tr("Hold %1", {draft.node().text()}));
     if (!draft.isNodeReachable())
         addBoot(draft);
+    closeStage(draft.plan.steps, Message::tr("Power on"));
     if (!hasRejoined)
         draft.add(restoreMembershipStep(draft.stack, draft.node()));
+    closeStage(draft.plan.steps, rejoinStage());
     addReconnections(draft);
     if (!replicationOf(draft.snapshot).isEmpty())
         draft.add(awaitCopyStep(draft.stack, draft.node()));
+    closeStage(draft.plan.steps, dataCopyStage(draft.node()));
     if (draft.stack.replicas)
         draft.stack.replicas->addCopy(draft);
     if (isHeld && draft.stack.holding) {
@@ -241,11 +262,23 @@ void addRestorationSteps(RestoreDraft &draft)
                    Message::tr("HA may use %1 as soon as it has joined", {draft.node().text()}));
     }
 }
+
+// A guest that has been deleted or has left HA since must not block the job for good.
+Verb withPromisedGuests(Verb verb, const ClusterSnapshot &snapshot)
+{
+    for (const int id : guestsPromisedTo(verb.node, snapshot)) {
+        const std::optional<GuestView> guest = guestWithId(id, snapshot);
+        if (guest && guest->highlyAvailable && !verb.moreGuests.contains(id))
+            verb.moreGuests << id;
+    }
+    return verb;
+}
 } // namespace
 
-ActionPlan planRestoration(const RestoreStack &stack, const Verb &verb,
+ActionPlan planRestoration(const RestoreStack &stack, const Verb &request,
                            const ClusterSnapshot &snapshot)
 {
+    const Verb verb = withPromisedGuests(request, snapshot);
     const char *title = QT_TRANSLATE_NOOP("Core", "Restore redundancy with %1");
     RestoreDraft draft{{{verb, snapshot, nodePlan(verb, snapshot, title)}}, stack};
     if (draft.plan.blocked())
@@ -267,13 +300,45 @@ ActionPlan planRestoration(const RestoreStack &stack, const Verb &verb,
         return withMovesBack(planAdmissionAlone(draft, fit ? Message() : fit.error().what), stack,
                              verb, guests);
     }
-    if (isComplete)
+    if (!isComplete)
+        addRestorationSteps(draft);
+    else if (guests.isEmpty() || guestsPromisedTo(verb.node, snapshot).isEmpty())
         draft.block(
             "restore.nothing",
             Message::tr("%1 is in service, and no copy of the data is behind", {verb.node.text()}));
-    else
-        addRestorationSteps(draft);
     return withMovesBack(draft.finishPlan(), stack, verb, guests);
+}
+
+std::optional<Verb> recordedRestoration(const ClusterSnapshot &snapshot)
+{
+    for (const Job &job : jobsOf(snapshot)) {
+        const std::optional<Verb> verb = requestFromJson(job.request);
+        if (job.intent.kind == JobKind::Restore && job.state != JobState::Unreadable && verb
+            && verb->kind == VerbKind::RestoreNode)
+            return verb;
+    }
+    return std::nullopt;
+}
+
+QList<int> guestsPromisedTo(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const std::optional<Verb> recorded = recordedRestoration(snapshot);
+    return recorded && recorded->node == node ? recorded->moreGuests : QList<int>();
+}
+
+Message rejoinStage()
+{
+    return Message::tr("Rejoin");
+}
+
+Message dataCopyStage(const NodeName &node)
+{
+    return Message::tr("Copy the data to %1", {node.text()});
+}
+
+Message moveBackStage()
+{
+    return Message::tr("Move the guests back");
 }
 
 QString stageBeforeRestoration(const ActionPlan &plan)

@@ -42,9 +42,17 @@ struct RestoreStack {
     std::optional<ReplicaRestoration> replicas = {};
 };
 
-// `stack` must outlive the plan.
-ActionPlan planRestoration(const RestoreStack &stack, const Verb &verb,
+// Also moves back the guests that an unfinished run has promised. `stack` must outlive the plan.
+ActionPlan planRestoration(const RestoreStack &stack, const Verb &request,
                            const ClusterSnapshot &snapshot);
+// The request of the restoration that is running or unfinished.
+std::optional<Verb> recordedRestoration(const ClusterSnapshot &snapshot);
+QList<int> guestsPromisedTo(const NodeName &node, const ClusterSnapshot &snapshot);
+
+// The stages to which other planners add steps.
+Message rejoinStage();
+Message dataCopyStage(const NodeName &node);
+Message moveBackStage();
 
 // The stage of the setup that must run before this plan can. Empty if there is none.
 QString stageBeforeRestoration(const ActionPlan &plan);

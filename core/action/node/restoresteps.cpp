@@ -288,7 +288,8 @@ Step admissionStep(const NodeHolding &holding, const NodeName &node, const QList
     return selfVerifyingStep({.title = Message::tr("Allow guests on %1", {node.text()}),
                               .copies = CopyEffects::startsWaiting(node),
                               .preview = holding.admissionPreview,
-                              .timeout = 15min},
+                              .timeout = 15min,
+                              .undoes = Message::tr("%1 stays held", {node.text()})},
                              [=](Shell &shell) { return runAsApproved(shell, admit, mayRestart); });
 }
 

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/run/actionwarnings.h"
 
-#include "core/model/facts/firstof.h"
-
 namespace Core::ActionWarnings
 {
 Finding warningFromError(const QString &id, const Error &error)
@@ -39,16 +37,23 @@ Finding recoverySkippedWarning(const Message &stepTitle)
                                 {MessageList{stepTitle}})};
 }
 
-QList<Finding> leftoverWarnings(const ActionPlan &plan, int cancelledStep)
+StopPoint stopPointOf(const Outcome &outcome, int lastBegunStep)
 {
+    return {outcome.step, lastBegunStep >= outcome.step && outcome.kind != OutcomeKind::Failed};
+}
+
+QList<Finding> leftoverWarnings(const ActionPlan &plan, const Outcome &outcome, int lastBegunStep)
+{
+    const StopPoint stop = stopPointOf(outcome, lastBegunStep);
+    QList<Message> leftovers;
+    if (outcome.kind == OutcomeKind::Cancelled)
+        leftovers = leftoversOfCancelAt(plan, stop);
+    else if (outcome.kind != OutcomeKind::Done && outcome.step >= 0)
+        leftovers = temporaryChangesAt(plan, stop);
     QList<Finding> warnings;
-    for (int i = 0; i <= cancelledStep && i < int(plan.steps.size()); ++i) {
-        const Message &text = plan.steps[size_t(i)].info.leftOnCancel;
-        if (!text.isEmpty() && !firstWith(warnings, &Finding::text, text))
-            warnings << Finding{.id = QStringLiteral("action.leftover"),
-                                .severity = Severity::Warning,
-                                .text = text};
-    }
+    for (const Message &text : std::as_const(leftovers))
+        warnings << Finding{
+            .id = QStringLiteral("action.leftover"), .severity = Severity::Warning, .text = text};
     return warnings;
 }
 } // namespace Core::ActionWarnings

@@ -4,7 +4,9 @@
 
 #include "core/base/error.h"
 #include "core/model/health/finding.h"
+#include "core/plan/jobstages.h"
 #include "core/plan/plan.h"
+#include "core/store/outcome.h"
 
 // The warnings that the engine adds to a running action.
 namespace Core::ActionWarnings
@@ -15,5 +17,6 @@ Finding unconfirmedResultWarning(
 Finding writeWarning(const Error &error); // for the audit log or the lock file
 bool isWriteWarning(const Finding &finding);
 Finding recoverySkippedWarning(const Message &stepTitle);
-QList<Finding> leftoverWarnings(const ActionPlan &plan, int cancelledStep);
+QList<Finding> leftoverWarnings(const ActionPlan &plan, const Outcome &outcome, int lastBegunStep);
+StopPoint stopPointOf(const Outcome &outcome, int lastBegunStep);
 } // namespace Core::ActionWarnings

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/run/runjob.h"
 
+#include "core/action/run/actionwarnings.h"
 #include "core/action/safety/defaultsafestates.h"
 #include "core/action/steps/forwardingshell.h"
 #include "core/action/verbs/expectedeffects.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/jobs.h"
+#include "core/plan/jobstages.h"
 
 #include <algorithm>
 #include <mutex>
@@ -67,6 +69,7 @@ public:
 
 private:
     Job advance(const std::function<void(Job &)> &change);
+    void updateRecord(int step);
     bool hasDrillEndedCleanly(const Cancellation &cancellation);
     void warnUnless(const Expected<void> &written);
 
@@ -77,7 +80,8 @@ private:
     Environment &m_inner;
     JobBoard &m_board;
     QString m_file;
-    bool m_isRecorded = false;
+    int m_lastBegun = -1;
+    std::optional<Job> m_record; // as last written to the nodes
 };
 
 Job JobRun::advance(const std::function<void(Job &)> &change)
@@ -103,14 +107,29 @@ Expected<void> JobRun::confirmLease(int index, const StepInfo &next)
 Expected<void> JobRun::stepBegan(int index, const StepInfo &step)
 {
     Expected<void> logged = m_inner.stepBegan(index, step);
-    const bool changes
-        = step.effect.kind != EffectKind::Check && step.effect.kind != EffectKind::Wait;
-    if (logged && changes && !m_file.isEmpty() && !std::exchange(m_isRecorded, true)) {
-        Job record = advance([](Job &) {});
-        record.phase = {}; // it would be wrong if the console were killed in a later step
-        warnUnless(m_board.storeRecord(m_file, record));
-    }
+    m_lastBegun = index;
+    const bool changes = !QList{EffectKind::Check, EffectKind::Wait, EffectKind::Record}.contains(
+        step.effect.kind);
+    if (logged && !m_file.isEmpty() && (changes || m_record))
+        updateRecord(index);
     return logged;
+}
+
+// Only a job with stages is recorded again as it advances: the others may be rebooting the nodes.
+void JobRun::updateRecord(int step)
+{
+    const ActionPlan &plan = m_fresh.plan;
+    const QList<Message> remaining
+        = isStagedJob(plan) ? remainingStagesAt(plan, step) : QList<Message>();
+    const QList<Message> leftovers
+        = isStagedJob(plan) ? temporaryChangesAt(plan, {step}) : QList<Message>();
+    if (m_record && m_record->remaining == remaining && m_record->leftovers == leftovers)
+        return;
+    m_record = advance([](Job &) {});
+    m_record->phase = {}; // it would be wrong if the console were killed in a later step
+    m_record->remaining = remaining;
+    m_record->leftovers = leftovers;
+    warnUnless(m_board.storeRecord(m_file, *m_record));
 }
 
 // A drill that failed is over if it has left nothing to undo.
@@ -136,25 +155,42 @@ void JobRun::warnUnless(const Expected<void> &written)
 
 void JobRun::conclude(const Outcome &outcome, const Cancellation &cancellation)
 {
+    const ActionPlan &plan = m_fresh.plan;
     const bool isDone = outcome.kind == OutcomeKind::Done;
-    const Job ended = advance([&](Job &job) {
+    Job ended = advance([&](Job &job) {
         job.state = cancellation.isMonitoringStopped() ? JobState::Unwatched : JobState::Unfinished;
         if (isDone)
             job.state = JobState::Done;
-        job.phase
-            = outcome.step >= 0 ? m_fresh.plan.steps[size_t(outcome.step)].info.title : Message();
+        job.phase = outcome.step >= 0 ? plan.steps[size_t(outcome.step)].info.title : Message();
     });
+    if (isDone)
+        ended.phase = {};
+    const StopPoint stop = isDone || outcome.step < 0
+        ? StopPoint{int(plan.steps.size())}
+        : ActionWarnings::stopPointOf(outcome, m_lastBegun);
+    if (isStagedJob(plan) && outcome.kind != OutcomeKind::Refused) {
+        ended.remaining = remainingStagesAt(plan, stop.step);
+        ended.leftovers = temporaryChangesAt(plan, stop);
+    }
+    if (!ended.remaining.isEmpty())
+        note({.id = QStringLiteral("action.remaining"),
+              .severity = isDone ? Severity::Note : Severity::Warning,
+              .text = stillToDoText(ended.remaining)});
     if (cancellation.abandoned() || leaseLostError())
         return;
+    // A stage of the setup has no record between its plans: it reads its progress from the nodes.
+    const bool isOver
+        = isDone && (ended.intent.kind != JobKind::Restore || ended.remaining.isEmpty());
     QStringList finished;
     for (const Job &job : m_earlier) {
-        const bool isOver = job.id() == ended.id() || m_fresh.plan.finishesJobs.contains(job.id());
-        if (isDone && isOver && job.state == JobState::Unfinished)
+        const bool isFinished
+            = job.id() == ended.id() ? isOver : isDone && plan.finishesJobs.contains(job.id());
+        if (isFinished && job.state == JobState::Unfinished)
             finished << sharedRecordFile(job.intent);
     }
-    if (m_isRecorded && (isDone || hasDrillEndedCleanly(cancellation)))
+    if (m_record && (isOver || hasDrillEndedCleanly(cancellation)))
         finished << m_file;
-    else if (m_isRecorded)
+    else if (m_record)
         warnUnless(m_board.storeRecord(m_file, ended));
     finished.removeDuplicates();
     finished.removeAll(QString());

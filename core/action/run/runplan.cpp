@@ -64,11 +64,11 @@ void recoverFrom(const Outcome &outcome, const FreshPlan &fresh, Environment &en
 Outcome runPlan(const FreshPlan &fresh, Environment &environment, Cancellation &cancellation)
 {
     const ActionPlan &plan = fresh.plan;
-    Outcome outcome = runSteps(plan.steps, environment, cancellation);
-    if (outcome.kind == OutcomeKind::Cancelled) {
-        for (const Finding &warning : ActionWarnings::leftoverWarnings(plan, outcome.step))
-            environment.note(warning);
-    }
+    int lastBegun = -1;
+    Outcome outcome
+        = runSteps(plan.steps, environment, cancellation, [&](int step) { lastBegun = step; });
+    for (const Finding &warning : ActionWarnings::leftoverWarnings(plan, outcome, lastBegun))
+        environment.note(warning);
     if (outcome.kind == OutcomeKind::Done && (plan.verb || startsGuests(plan)))
         outcome = withEndStateChecked(outcome, fresh, environment, cancellation);
     if (outcome.kind != OutcomeKind::Done && outcome.kind != OutcomeKind::Refused

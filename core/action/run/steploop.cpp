@@ -22,8 +22,10 @@ bool isOutcomeUncertain(ErrorKind kind)
 class StepLoop
 {
 public:
-    StepLoop(const std::vector<Step> &steps, Environment &environment, Cancellation &cancellation)
-        : m_steps(steps), m_environment(environment), m_cancellation(cancellation)
+    StepLoop(const std::vector<Step> &steps, Environment &environment, Cancellation &cancellation,
+             std::function<void(int)> onBegan)
+        : m_steps(steps), m_environment(environment), m_cancellation(cancellation),
+          m_onBegan(std::move(onBegan))
     {
     }
 
@@ -48,6 +50,7 @@ private:
     const std::vector<Step> &m_steps;
     Environment &m_environment;
     Cancellation &m_cancellation;
+    const std::function<void(int)> m_onBegan;
 };
 
 Outcome StepLoop::run()
@@ -128,6 +131,8 @@ std::optional<Outcome> StepLoop::reasonNotToStart(int index)
         return monitoringStoppedOutcome(index);
     if (const Expected<void> logged = m_environment.stepBegan(index, info); !logged)
         return Outcome{OutcomeKind::Failed, index, logged.error()};
+    if (m_onBegan)
+        m_onBegan(index);
     return std::nullopt;
 }
 
@@ -209,9 +214,9 @@ std::optional<Outcome> StepLoop::verify(int index, const LetNext &letNext)
 } // namespace
 
 Outcome runSteps(const std::vector<Step> &steps, Environment &environment,
-                 Cancellation &cancellation)
+                 Cancellation &cancellation, const std::function<void(int step)> &onBegan)
 {
-    StepLoop loop(steps, environment, cancellation);
+    StepLoop loop(steps, environment, cancellation, onBegan);
     Outcome outcome = loop.run();
     if (outcome.kind != OutcomeKind::Done && cancellation.committed() && !cancellation.abandoned())
         loop.runRecoverySteps(outcome.step);

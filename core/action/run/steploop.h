@@ -14,7 +14,7 @@ constexpr std::chrono::seconds planningTimeout{60}; // a hung machine is detecte
 // step starts when the previous one has ended, or earlier if both allow it; at most two run at
 // once.
 Outcome runSteps(const std::vector<Step> &steps, Environment &environment,
-                 Cancellation &cancellation);
+                 Cancellation &cancellation, const std::function<void(int step)> &onBegan = {});
 
 Outcome monitoringStoppedOutcome(int step);
 } // namespace Core

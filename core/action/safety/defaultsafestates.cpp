@@ -93,6 +93,8 @@ DefaultSafeState defaultSafeState(const ActionPlan &plan, const ClusterSnapshot 
     case VerbSafeState::Completed:
         break;
     }
+    if (verb.kind == VerbKind::RestoreNode)
+        return {safeStateWithRemedy(Message::tr("redundancy is restored"), verb, snapshot)};
     return {safeStateWithRemedy(Message::tr("the end of this action"), verb, snapshot)};
 }
 

@@ -9,6 +9,7 @@
 #include "core/action/splitbrain/rolesteps.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/savedcopies.h"
+#include "core/plan/jobstages.h"
 
 namespace Core
 {
@@ -128,15 +129,18 @@ std::vector<Step> closingSteps(const Repair &repair, RepairStage from)
     const bool proves = from == RepairStage::Discarding;
     const bool guards = proves && !repair.isDiscardDone;
     std::vector<Step> steps{resyncStep(repair, guards ? Direction::Guarded : Direction::Any)};
+    closeStage(steps, Message::tr("Copy the data to %1", {repair.victimNode().text()}));
     if (proves)
         steps.push_back(verifyKeptSideStep(repair));
     addPromotions(steps, repair);
     if (proves)
         steps.push_back(recordBaselinesStep(repair));
+    closeStage(steps, Message::tr("Verify the copies"));
     for (const StoppedGuest &guest : repair.restarted)
         steps.push_back(restartStep(guest, *repair.tool));
     addTiebreakerSteps(steps, repair);
     steps.push_back(finishStep(repair));
+    closeStage(steps, Message::tr("Return to service"));
     return steps;
 }
 } // namespace Core

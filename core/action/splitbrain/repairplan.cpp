@@ -21,6 +21,7 @@
 #include "core/model/health/repairnotices.h"
 #include "core/model/health/savedcopies.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/plan/jobstages.h"
 
 #include <algorithm>
 
@@ -242,8 +243,11 @@ void addDiscard(ActionPlan &plan, const Repair &repair, std::vector<Step> prepar
     if (std::optional<Step> link = testLinkStep(repair, snapshot))
         plan.steps.push_back(*link);
     declareSafeState(plan.steps, nothingOverwrittenState());
+    const QList<Argument> victim{repair.victimNode().text()};
+    closeStage(plan.steps, Message::tr("Prepare %1", victim));
     append(plan.steps, std::move(preparation));
     append(plan.steps, discardSteps(repair));
+    closeStage(plan.steps, Message::tr("Discard the changes of %1", victim));
     append(plan.steps, closingSteps(repair, RepairStage::Discarding));
     declareSafeState(plan.steps, repairFinishedState(*repair.record));
     // The user types the name of the discarded node, beside the list of what is saved and lost.

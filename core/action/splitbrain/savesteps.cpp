@@ -10,6 +10,7 @@
 #include "core/action/splitbrain/rolesteps.h"
 #include "core/action/splitbrain/safestates.h"
 #include "core/model/facts/firstof.h"
+#include "core/plan/jobstages.h"
 
 #include <QDir>
 
@@ -334,13 +335,15 @@ std::vector<Step> saveSteps(const Repair &repair)
         steps.push_back(scanStep(repair.victimNode()));
     }
     addGuestStops(steps, repair);
-    if (repair.victim.whole) {
+    const QList<Argument> victim{repair.victimNode().text()};
+    if (repair.victim.whole)
         addDemotion(steps, repair);
-        addCopies(steps, repair, progress);
-        return steps;
-    }
+    closeStage(steps, Message::tr("Prepare %1", victim));
     addCopies(steps, repair, progress);
-    addDemotion(steps, repair);
+    closeStage(steps, Message::tr("Save the changes of %1", victim));
+    if (!repair.victim.whole)
+        addDemotion(steps, repair);
+    closeStage(steps, Message::tr("Discard the changes of %1", victim));
     return steps;
 }
 } // namespace Core

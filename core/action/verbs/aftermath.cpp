@@ -353,6 +353,8 @@ Message describeStateAfterAction(const Verb &verb, const ClusterSnapshot &snapsh
 
 Message resultOf(const Verb &verb, const ClusterSnapshot &snapshot)
 {
+    if (verb.kind == VerbKind::UpdateNodes) // its last steps have verified this
+        return Message::tr("Both nodes are updated and in service");
     QList<Message> resultTexts;
     for (const ResultDescriber describeResult : resultDescribersFor(verb.kind)) {
         if (describeResult == describePools) // read once a minute, so older than the last step

@@ -178,6 +178,11 @@ Verdict eventualFailover(PlannedCluster cluster)
 {
     if (const std::optional<Verdict> verdict = failoverWithAbsentNode(cluster))
         return *verdict;
+    // The replicas that are behind now say nothing about the end of the job that copies them.
+    if (cluster.verb.kind == VerbKind::RestoreNode && cluster.changes.dataUnpredicted)
+        return {VerdictState::Unknown,
+                Message::tr("Possible once %1 is in service and passes its checks",
+                            {cluster.verb.node.text()})};
     if (cluster.changes.configuration) {
         const ClusterSnapshot after
             = snapshotAfterActivation(*cluster.changes.configuration, cluster.snapshot);

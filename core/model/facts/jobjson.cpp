@@ -47,6 +47,22 @@ ExpectedEffect expectedEffectFromJson(const QJsonObject &json)
         effect.guests << guest.toInt();
     return effect;
 }
+
+QJsonArray jobMessagesToJson(const QList<Message> &messages)
+{
+    QJsonArray array;
+    for (const Message &text : messages)
+        array << toJson(text);
+    return array;
+}
+
+QList<Message> jobMessagesFromJson(const QJsonArray &array)
+{
+    QList<Message> messages;
+    for (const auto &text : array)
+        messages << messageFromJson(text.toObject());
+    return messages;
+}
 } // namespace
 
 QJsonObject jobIntentToJson(const JobIntent &intent)
@@ -90,7 +106,9 @@ QByteArray jobText(const Job &job)
                            {u"step"_s, job.step},
                            {u"steps"_s, job.steps},
                            {u"phase"_s, toJson(job.phase)},
-                           {u"progress"_s, job.progress}};
+                           {u"progress"_s, job.progress},
+                           {u"remaining"_s, jobMessagesToJson(job.remaining)},
+                           {u"leftovers"_s, jobMessagesToJson(job.leftovers)}};
     return QJsonDocument(json).toJson(QJsonDocument::Compact);
 }
 
@@ -109,6 +127,8 @@ std::optional<Job> parseJob(const QByteArray &text)
                .step = std::clamp(json["step"_L1].toInt(), -1, mostJobSteps),
                .steps = json["steps"_L1].toInt(),
                .phase = messageFromJson(json["phase"_L1].toObject()),
-               .progress = std::max(0, json["progress"_L1].toInt())};
+               .progress = std::max(0, json["progress"_L1].toInt()),
+               .remaining = jobMessagesFromJson(json["remaining"_L1].toArray()),
+               .leftovers = jobMessagesFromJson(json["leftovers"_L1].toArray())};
 }
 } // namespace Core

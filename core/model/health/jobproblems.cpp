@@ -62,6 +62,10 @@ Problem unfinishedJobProblem(const Job &job, const ClusterSnapshot &snapshot)
     problem.title = problem.summary = unfinishedJobTitle(job);
     problem.consequence
         = Message::tr("%1. %2", {MessageList{job.title}, MessageList{problem.consequence}});
+    if (!job.remaining.isEmpty())
+        problem.consequence = Message::tr(
+            "%1. %2",
+            {MessageList{problem.consequence}, MessageList{stillToDoText(job.remaining)}});
     problem.nextStep = resumeOrAbandonAdvice(job);
     problem.remedy = Remedy::ResumeJob;
     if (job.intent.kind == JobKind::ClusterStop)
@@ -123,18 +127,25 @@ void noteRunningJob(Problems &problems, const Job &job)
 {
     const Message status = runningJobText(job);
     for (Problem &problem : problems) {
-        const auto expects = [&](const ExpectedEffect &effect) {
-            return effect.firstStep <= job.step && job.step <= effect.lastStep
-                && effect.matches(problem.id(), problem.guest);
-        };
-        if (problem.isAdvice() || problem.isPassing
-            || std::ranges::none_of(job.intent.effects, expects))
+        if (problem.isAdvice() || problem.isPassing || !isExpectedBy(job, problem))
             continue;
         problem.nextStep = status;
         problem.remedy = Remedy::None;
     }
 }
 } // namespace
+
+bool isExpectedBy(const Job &job, const Problem &problem)
+{
+    // A maintenance is a mode, and thus not among the effects of the job that sets it.
+    if (problem.kind == ProblemKind::NodeMaintenance
+        && (job.intent.kind == JobKind::Update || job.intent.kind == JobKind::Restore))
+        return true;
+    return std::ranges::any_of(job.intent.effects, [&](const ExpectedEffect &effect) {
+        return effect.firstStep <= job.step && job.step <= effect.lastStep
+            && effect.matches(problem.id(), problem.guest);
+    });
+}
 
 Problems unknownJobProblems(const ClusterSnapshot &snapshot)
 {
@@ -151,7 +162,12 @@ Problems unknownJobProblems(const ClusterSnapshot &snapshot)
 void applyJobs(Problems &problems, const ClusterSnapshot &snapshot)
 {
     problems << unknownJobProblems(snapshot);
-    for (const Job &job : jobsOf(snapshot)) {
+    const Jobs jobs = jobsOf(snapshot);
+    const bool replaces = std::ranges::any_of(jobs, isReplacement, &Job::intent);
+    for (const Job &job : jobs) {
+        // The replacement is the present stage of that restoration, and leads to the rest of it.
+        if (replaces && job.intent.kind == JobKind::Restore && job.state == JobState::Unfinished)
+            continue;
         if (job.state == JobState::Unreadable)
             problems << unreadableJobProblem(job, snapshot);
         else if (job.state == JobState::Running && job.file.isEmpty())

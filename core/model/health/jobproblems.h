@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/facts/clustersnapshot.h"
+#include "core/model/facts/job.h"
 #include "core/model/health/problem.h"
 
 namespace Core
@@ -11,6 +12,8 @@ namespace Core
 // expects is replaced, because following it would interfere with the job.
 void applyJobs(Problems &problems, const ClusterSnapshot &snapshot);
 
+// Whether the running job is meant to cause the problem at its present step.
+bool isExpectedBy(const Job &job, const Problem &problem);
 // One problem for each reachable node whose jobs cannot be read; advice if the login lacks rights.
 Problems unknownJobProblems(const ClusterSnapshot &snapshot);
 // The id of the job that the problem is about. Empty unless it is unfinished or unreadable.

@@ -109,6 +109,23 @@ Jobs jobsOf(const ClusterSnapshot &snapshot)
     return jobs;
 }
 
+bool isReplacement(const JobIntent &job)
+{
+    return job.kind == JobKind::DiskReplacement
+        || (job.kind == JobKind::Setup && job.subject == u"replace-node");
+}
+
+Message stillToDoText(const QList<Message> &stages)
+{
+    constexpr qsizetype mostListed = 12;
+    Message list = stages.value(0);
+    for (const Message &stage : stages.mid(1, mostListed - 1))
+        list = Message::tr("%1; %2", {MessageList{list}, MessageList{stage}});
+    if (stages.size() > mostListed)
+        list = Message::tr("%1; %2", {MessageList{list}, QStringLiteral("…")});
+    return Message::tr("Still to do: %1", {MessageList{list}});
+}
+
 Message jobTitle(const Job &job)
 {
     if (job.state == JobState::Unreadable)

@@ -21,6 +21,10 @@ bool isListOfStoppedGuests(const Job &job);
 
 Jobs jobsOf(const ClusterSnapshot &snapshot); // the running, unfinished and unreadable ones
 
+// Whether the job is the stage of the setup that rebuilds a node or its disk.
+bool isReplacement(const JobIntent &job);
+
+Message stillToDoText(const QList<Message> &stages); // "Still to do: Rejoin; Copy the data"
 Message jobTitle(const Job &job);
 Message jobStatusText(const Job &job); // who runs it since when, and how far it is
 Message runningJobText(const Job &job); // the title and the status

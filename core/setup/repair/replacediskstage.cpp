@@ -4,6 +4,7 @@
 
 #include "core/action/steps/steps.h"
 #include "core/model/health/writeloss.h"
+#include "core/plan/jobstages.h"
 #include "core/setup/repair/backingsteps.h"
 #include "core/setup/repair/resyncsteps.h"
 
@@ -78,14 +79,17 @@ void planDiskReplacement(const StageRequest &request, ActionPlan &plan)
     if (replacement.volumes.isEmpty()) {
         plan.title = Message::tr("Wait for the resync to finish");
         plan.steps = runningResyncSteps(state);
+        closeStage(plan.steps, plan.title);
         return;
     }
     plan.title = Message::tr("Replace the failed disk of %1", {replacement.node.text()});
     plan.steps = newVolumeSteps(state, postponed, plan);
+    closeStage(plan.steps, Message::tr("Prepare the new disk"));
     append(plan.steps, runningResyncSteps(state));
     for (const VolumeReplacement &volume : replacement.volumes)
         plan.steps.push_back(
             awaitBothUpToDateStep(replacement.node, replacement.peer, volume.failed.target));
+    closeStage(plan.steps, Message::tr("Copy the data to %1", {replacement.node.text()}));
 }
 } // namespace
 

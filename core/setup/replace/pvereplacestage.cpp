@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/replace/pvereplacestage.h"
 
+#include "core/action/node/restoreplan.h"
+#include "core/plan/jobstages.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/pve/pveclusterstage.h"
 #include "core/setup/pve/pvefacts.h"
@@ -132,17 +134,20 @@ void planPveReplacement(const StageRequest &request, ActionPlan &plan)
     note(plan, "setup.cluster.standby",
          Message::tr("There is no failover until Restore redundancy has copied the data to %1.",
                      {name}));
-    if (!hasJoined && lacksDatasets(node))
-        return planNewPools(node, plan);
+    const Message joinStage = Message::tr("Prepare and join %1", {name});
+    plan.laterStages = {dataCopyStage(node.name)};
+    if (!hasJoined && lacksDatasets(node)) {
+        planNewPools(node, plan);
+        plan.laterStages.prepend(joinStage);
+        return closeStage(plan.steps, Message::tr("Prepare the pools"));
+    }
     plan.title = Message::tr("Prepare %1 and join it to the cluster", {name});
     plan.changes.othersUnpredicted = true;
     plan.changes.dataUnpredicted = true;
-    if (hasJoined) {
-        plan.steps = afterPveRejoinSteps(node);
-        return;
-    }
-    confirmOldSystemIsGone(node, plan);
-    plan.steps = pveRejoinSteps(node, request);
+    if (!hasJoined)
+        confirmOldSystemIsGone(node, plan);
+    plan.steps = hasJoined ? afterPveRejoinSteps(node) : pveRejoinSteps(node, request);
+    closeStage(plan.steps, joinStage);
 }
 } // namespace
 

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/replace/replacenodestage.h"
 
+#include "core/action/node/restoreplan.h"
 #include "core/model/facts/nodehold.h"
+#include "core/plan/jobstages.h"
 #include "core/setup/debian/storagesteps.h"
 #include "core/setup/fencingstage.h"
 #include "core/setup/fencingsteps.h"
@@ -149,14 +151,14 @@ void planCopyToNewNode(const NewNode &node, const ClusterSnapshot &snapshot, Act
     }
 }
 
-void planNewNodeAdmission(const NewNode &node, ActionPlan &plan)
+void planNewNodeAdmission(const NewNode &node, const ClusterSnapshot &snapshot, ActionPlan &plan)
 {
     plan.title = Message::tr("Allow guests on %1", {node.name.text()});
     plan.changes.nodes.insert(node.name, NodeChange::ServesAgain);
-    plan.finishesJobs << JobIntent{JobKind::Restore}.jobId();
+    if (guestsPromisedTo(node.name, snapshot).isEmpty())
+        plan.finishesJobs << JobIntent{JobKind::Restore}.jobId();
     note(plan, "setup.replace.after",
-         Message::tr("The new machine inherits no test. Afterwards, run a drill on %1, and apply "
-                     "the Alerts stage again if a watcher is installed.",
+         Message::tr("The new machine inherits no test. Afterwards, run a drill on %1.",
                      {node.survivor.text()}));
     plan.steps = {relaxHoldStep(node), finishRestorationStep(node.name)};
 }
@@ -164,16 +166,27 @@ void planNewNodeAdmission(const NewNode &node, ActionPlan &plan)
 void planNodeReplacement(const StageRequest &request, ActionPlan &plan)
 {
     const NewNode node = newNodeOf(request.state);
-    switch (phaseOf(node)) {
+    const ReplacementPhase phase = phaseOf(node);
+    switch (phase) {
     case ReplacementPhase::Join:
-        return planNewNodeJoin(node, request, plan);
+        planNewNodeJoin(node, request, plan);
+        break;
     case ReplacementPhase::TestFencing:
-        return planNewNodeFenceTest(node, plan);
+        planNewNodeFenceTest(node, plan);
+        break;
     case ReplacementPhase::Copy:
-        return planCopyToNewNode(node, request.snapshot, plan);
+        planCopyToNewNode(node, request.snapshot, plan);
+        break;
     case ReplacementPhase::Admit:
-        return planNewNodeAdmission(node, plan);
+        planNewNodeAdmission(node, request.snapshot, plan);
+        break;
     }
+    const QList<Argument> name{node.name.text()};
+    const QList<Message> phases{Message::tr("Prepare and join %1", name),
+                                Message::tr("Test fencing of %1", name), dataCopyStage(node.name),
+                                Message::tr("Allow guests on %1", name)};
+    closeStage(plan.steps, phases.at(int(phase)));
+    plan.laterStages = phases.mid(int(phase) + 1);
 }
 } // namespace
 

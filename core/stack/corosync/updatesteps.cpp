@@ -7,6 +7,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/plan/jobstages.h"
 #include "core/stack/corosync/packagechecks.h"
 #include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updatereadiness.h"
@@ -115,6 +116,7 @@ void addUpgradeSteps(std::vector<Step> &steps, const UpdateStack &stack, const U
     const NodeName node = record.node;
     const QList<Argument> name{node.text()};
     steps.push_back(updateDrainStep(stack, record));
+    closeStage(steps, Message::tr("Drain %1", name));
     steps.push_back(updateStep(stack,
                                updateStepInfo(Message::tr("Upgrade the packages of %1", name),
                                               previewOf(startUpgradeCommand()), node),
@@ -136,6 +138,7 @@ void addUpgradeSteps(std::vector<Step> &steps, const UpdateStack &stack, const U
         [&stack, record](Shell &shell) {
             return rebootIfNeeded(shell, stack, record.node, record.modules);
         }));
+    closeStage(steps, Message::tr("Upgrade %1", name));
 }
 
 void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const UpdateRecord &record,
@@ -152,6 +155,7 @@ void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const Up
                        u"binomectl status"_s, {}),
         withStateInErrors(stack,
                           [&stack](Shell &shell) { return awaitRedundancy(shell, stack); })));
+    closeStage(steps, Message::tr("Return %1 to service", {node.text()}));
     QMap<int, UpdatedGuest> placed = record.guests;
     for (const GuestView &guest : stack.balancedGuests(snapshot))
         placed.remove(guest.id);
@@ -163,6 +167,7 @@ void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const Up
     steps.push_back(updateStep(stack, moving, [&stack, record](Shell &shell) {
         return moveGuestsBack(shell, stack, record);
     }));
+    closeStage(steps, moving.title);
 }
 
 // Each node is away only from its reboot, the last step of its upgrade, until its return.
@@ -207,6 +212,7 @@ void addUpdateSteps(ActionPlan &plan, const UpdateStack &stack, const UpdateReco
                          .timeout = 1h},
                         turn.node, downloadPackagesCommand()))));
     }
+    closeStage(steps, Message::tr("Download the packages"));
     const size_t firstChange = steps.size();
     for (const UpdateTurn &turn : turns) {
         UpdateRecord progress = record;
@@ -221,7 +227,9 @@ void addUpdateSteps(ActionPlan &plan, const UpdateStack &stack, const UpdateReco
         progress.isUntouched = false;
         addReturnSteps(steps, stack, progress, snapshot);
     }
+    const Message lastStage = steps.empty() ? Message() : steps.back().info.stage;
     steps.push_back(removeUpdateRecordStep(nodesOf(snapshot)));
+    closeStage(steps, lastStage);
     const Verb resume{.kind = VerbKind::UpdateNodes, .node = record.first};
     for (Step &step : steps) {
         if (step.recover) // only drain steps have a recovery

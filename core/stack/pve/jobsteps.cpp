@@ -4,6 +4,7 @@
 
 #include "core/action/steps/testedstep.h"
 #include "core/base/nodescript.h"
+#include "core/base/shortlist.h"
 #include "core/stack/pve/replicationrun.h"
 
 namespace Core
@@ -64,6 +65,11 @@ Expected<void> verifyReplica(Shell &shell, const GuestJob &job)
         Message::tr("%1 has no replica of %2.", {target.text(), job.volumes.join(u", ")})};
     return awaitTests(shell, {hasSnapshots}, 10s);
 }
+
+Message pausedJobsWarning(const QStringList &jobs)
+{
+    return Message::tr("These replication jobs stay paused: %1", {shortList(jobs)});
+}
 } // namespace
 
 Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QString &comment)
@@ -93,7 +99,7 @@ Step pauseJobsStep(const NodeName &by, const QStringList &jobs)
     return switchJobsStep(
         {.title = Message::tr("Pause these replication jobs: %1", {jobs.join(u", ")}),
          .copies = CopyEffects::pauses(guestsOfJobs(jobs)),
-         .leftOnCancel = Message::tr("Replication stays paused")},
+         .leftOnCancel = pausedJobsWarning(jobs)},
         by, jobs, u"disable"_s);
 }
 
@@ -102,7 +108,8 @@ Step resumeJobsStep(const NodeName &by, const QStringList &jobs)
     return switchJobsStep(
         {.title = Message::tr("Resume these replication jobs: %1", {jobs.join(u", ")}),
          .copies = CopyEffects::replicates(guestsOfJobs(jobs)),
-         .pointOfNoReturn = true},
+         .pointOfNoReturn = true,
+         .undoes = pausedJobsWarning(jobs)},
         by, jobs, u"enable"_s);
 }
 

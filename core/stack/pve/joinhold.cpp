@@ -62,7 +62,8 @@ Step maintenanceAfterJoinStep(const NodeName &by, const NodeName &joining)
     Step step
         = stepWithStateTests({.title = Message::tr("Hold %1, so that it takes no guest", {name}),
                               .copies = CopyEffects::none(),
-                              .timeout = 5min},
+                              .timeout = 5min,
+                              .leftOnCancel = Message::tr("%1 stays held", {name})},
                              {{by,
                                commandLine({u"ha-manager"_s, u"crm-command"_s,
                                             u"node-maintenance"_s, u"enable"_s, name})}},
@@ -79,9 +80,11 @@ Step resumeFailbackStep(const NodeName &by, const CopyEffects &copies)
     const QString preview = u"ha-manager set RESOURCE --delete failback; "
                             "ha-manager groupset GROUP --delete nofailback; "
                             "pvesh set /cluster/options --crs …,ha-auto-rebalance=1"_s;
-    return switchFailbackStep(
-        {.title = Message::tr("Resume failback"), .copies = copies, .preview = preview}, by,
-        u"resume"_s);
+    return switchFailbackStep({.title = Message::tr("Resume failback"),
+                               .copies = copies,
+                               .preview = preview,
+                               .undoes = Message::tr("Failback stays paused")},
+                              by, u"resume"_s);
 }
 
 bool isFailbackPaused(const ClusterSnapshot &snapshot)

@@ -13,6 +13,7 @@
 #include "core/model/health/jobs.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/strandedguest.h"
+#include "core/plan/jobstages.h"
 #include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
@@ -145,6 +146,7 @@ void addReturnsToDisks(ActionPlan &plan, const NodeName &node, const ClusterSnap
              Message::tr("%1 cannot start on %3, so it returns to its disks on %2", names));
         expectStart(plan, {guest}, node);
         plan.steps.push_back(returnToDisksStep(guest, node));
+        closeStage(plan.steps, moveBackStage());
     }
 }
 
@@ -167,8 +169,11 @@ Expected<void> runJobsTogether(Shell &shell, const GuestJobs &jobs, const QList<
     std::vector<ReplicationRun> runs;
     for (const GuestReplication &job : jobs)
         runs.emplace_back(job.guest, job.id, nodes).requestEarly(shell);
-    for (ReplicationRun &run : runs) {
-        if (Expected<void> done = run.awaitResult(shell); !done)
+    for (size_t copied = 0; copied < runs.size(); ++copied) {
+        shell.reportProgress(
+            {Message::tr("%1 of %2 guests copied", {qint64(copied), qint64(runs.size())}),
+             double(copied) / double(runs.size())});
+        if (Expected<void> done = runs[copied].awaitResult(shell); !done)
             return done;
     }
     return {};
@@ -224,6 +229,7 @@ void addReplicaCopy(PlanDraft &draft)
             draft.add(maintenanceAfterJoinStep(peer, node));
         draft.add(resumeFailbackStep(peer));
     }
+    closeStage(draft.plan.steps, rejoinStage());
     GuestJobs overwriting = overwritingJobs(node, draft.snapshot);
     overwriting.removeIf([&draft](const GuestReplication &job) {
         return awaitsTakeover(job.guest, draft.snapshot);
@@ -239,16 +245,20 @@ void addReplicaCopy(PlanDraft &draft)
         draft.add(saveWritesStep(node, peer, guests));
         draft.add(resumeJobsStep(peer, idsOfJobs(overwriting)));
     }
+    closeStage(draft.plan.steps, Message::tr("Keep unreplicated writes"));
     if (const GuestJobs jobs = jobsOfRestoration(node, draft.snapshot); !jobs.isEmpty())
         draft.add(replicateAllStep(node, jobs, draft.snapshot));
     if (!isHeld && isFailbackPaused(draft.snapshot))
         draft.add(resumeFailbackWithoutHoldStep(peer, draft.snapshot));
+    closeStage(draft.plan.steps, dataCopyStage(node));
 }
 
 bool isRestored(const NodeName &node, const ClusterSnapshot &snapshot)
 {
+    // Resuming the failback alone would end the job without the moves that it has promised.
     return checkJobsCurrent(node, snapshot)
-        && !(isFailbackPaused(snapshot) && isInHaMaintenance(node, snapshot));
+        && !(isFailbackPaused(snapshot)
+             && (isInHaMaintenance(node, snapshot) || !guestsPromisedTo(node, snapshot).isEmpty()));
 }
 
 ActionPlan planFailbackResumption(const Verb &verb, const ClusterSnapshot &snapshot)

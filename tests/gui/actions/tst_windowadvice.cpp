@@ -49,7 +49,8 @@ private slots:
         FakeAction::Feed *feed = open.run();
         emit feed->stepBegan(0);
         QVERIFY2(open.why().contains(u"finishes on the machine"), qPrintable(open.why()));
-        for (const Finding &note : ActionWarnings::leftoverWarnings(plan, 1))
+        for (const Finding &note :
+             ActionWarnings::leftoverWarnings(plan, {OutcomeKind::Cancelled, 1}, 1))
             emit feed->noted(note);
         feed->end(OutcomeKind::Cancelled, 1);
         QCOMPARE(open.notice()->sentence().count(u"finishes on the machine"_s), 1);
