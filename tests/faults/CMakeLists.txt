@@ -3,7 +3,7 @@
 if(WIN32) # the training cluster is POSIX only
     return()
 endif()
-binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 2400 LONG tst_lives tst_pairs tst_safeguards tst_verbfaults
+binome_test_folder(faults LIBS binome_ctl binome_labmech${plain} TIMEOUT 2400 LONG tst_lives tst_pairs tst_resumedjobs tst_safeguards tst_verbfaults
     SOURCES articlecluster.cpp articleprobes.cpp articleroutines.cpp articlescripts.cpp articleverbs.cpp
         faultycluster.cpp faultyconsole.cpp labboard.cpp labprobes.cpp life.cpp lifejudge.cpp
         officecluster.cpp officeprobes.cpp officeroutines.cpp officescripts.cpp officeverbs.cpp officezfs.cpp

@@ -145,8 +145,12 @@ Expected<CommandOutput> FaultyConsole::run(const NodeName &on, const Command &co
     m_sent = true;
     if (std::exchange(m_nextCommandFails, false))
         return CommandOutput{.exitCode = 1, .err = "injected failure\n"};
-    if (const QString file = command.arguments.value(3);
-        command.arguments == removeJobRecordCommand(file).arguments) {
+    const QString file = command.arguments.value(3);
+    if (file.endsWith(u".json") && command.arguments == storeJobRecordCommand(file, {}).arguments) {
+        m_cluster.board().recordsOn(nodeNumber(on)).insert(file, command.input);
+        return CommandOutput{.exitCode = 0};
+    }
+    if (command.arguments == removeJobRecordCommand(file).arguments) {
         m_cluster.board().recordsOn(nodeNumber(on)).remove(file);
         return CommandOutput{.exitCode = 0};
     }

@@ -10,7 +10,7 @@ namespace Faults
 {
 // Office with an HA VM on each node, and a replicated VM outside HA. The faults of one guest strike
 // the HA VM that began on their node.
-class OfficePairs final : public OfficeCluster, public PairSite
+class OfficePairs : public OfficeCluster, public PairSite
 {
 public:
     OfficePairs();
@@ -34,9 +34,12 @@ public:
     bool hasExclusiveWrites(int node, const QString &subject) const override;
     bool hasCopyOfEveryGuest() const override;
 
+protected:
+    const OfficeReplacement &replacement() const { return m_replacement; }
+    Lab::Answer start(int node, const Core::Command &command) override;
+
 private:
     std::optional<std::string> apply(const std::vector<std::string> &event) override;
-    Lab::Answer start(int node, const Core::Command &command) override;
     ProbeOutputs probeOutputs(int node) override;
     void observe() override;
     QList<ManualStep> replacementStepsAskedBy(const QString &sentence);

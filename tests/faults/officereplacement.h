@@ -17,10 +17,10 @@ public:
     void wipe(int node); // its new system has an empty pool, and a new host key
     void trustHostKey(int node);
     Core::SetupState survey() const;
+    std::string surveyOf(Lab::Office::Host host) const; // its last line is the time
     std::optional<Lab::Answer> start(int node, const Core::Command &command);
 
 private:
-    std::string surveyOf(Lab::Office::Host host) const;
     std::string clusterFactsOf(Lab::Office::Host host) const;
     std::optional<Lab::Answer> runKeyCommand(Lab::Office::Host host, const QString &line);
     std::optional<Lab::Answer> runRecordCommand(Lab::Office::Host host, const QStringList &words);

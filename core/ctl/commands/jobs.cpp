@@ -9,6 +9,7 @@
 #include "core/ctl/commands/splitbrain.h"
 #include "core/ctl/console.h"
 #include "core/ctl/delegation.h"
+#include "core/ctl/followjob.h"
 #include "core/ctl/pollonce.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/jobproblems.h"
@@ -34,6 +35,10 @@ QString jobsText(const Jobs &jobs)
                           rendered(Message::tr("ID: %1", {job.id()}))};
         if (job.state == JobState::Unfinished)
             lines.prepend(rendered(unfinishedJobTitle(job)));
+        if (!job.remaining.isEmpty())
+            lines << rendered(stillToDoText(job.remaining));
+        for (const Message &leftover : job.leftovers)
+            lines << rendered(leftover);
         for (QString &line : lines)
             line = line.simplified();
         paragraphs << lines.join(u"\n    "_s) + u'\n';
@@ -64,55 +69,71 @@ int listJobs(const CommandLine &line, Session &session)
     return std::ranges::count(jobs, JobState::Running, &Job::state) == jobs.size() ? Done : NotWell;
 }
 
-int runJobPlan(const CommandLine &line,
-               ActionPlan (*plan)(const QString &, const ClusterSnapshot &))
+int abandonJob(const CommandLine &line)
 {
     const ActionOptions options = actionOptionsOf(line);
     const std::variant<ClusterProfile, int> profile
         = loadProfileOrExitCode(options.cluster, jobsCommand);
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
-    const auto make
-        = [&](Session &) { return Planner(std::bind_front(plan, line.operands().last())); };
+    const auto make = [&](Session &) {
+        return Planner(std::bind_front(planJobAbandonment, line.operands().last()));
+    };
     return runAction(std::get<ClusterProfile>(profile), options, make, jobsCommand);
 }
 
-// `job` keeps the kind Action if the job is not unfinished. Returns the exit code.
-int readUnfinishedJob(const CommandLine &line, JobIntent &job)
+struct PolledJob {
+    JobIntent intent; // keeps the kind Action if the job is not unfinished
+    SnapshotPtr snapshot;
+};
+
+// Returns the exit code.
+int readUnfinishedJob(const CommandLine &line, PolledJob &job)
 {
     return pollOnce(line.operands().first(), jobsCommand, [&](Session &session) {
-        const Jobs jobs = jobsOf(*session.store().current());
+        job = {.snapshot = session.store().current()};
+        const Jobs jobs = jobsOf(*job.snapshot);
         const Job *found = firstWith(jobs, &Job::id, line.operands().last());
-        job = found && found->state == JobState::Unfinished ? found->intent : JobIntent();
+        if (found && found->state == JobState::Unfinished)
+            job.intent = found->intent;
         return int(Done);
     });
 }
 
-int resumeStage(const CommandLine &line, JobIntent job)
+int resumeStage(const CommandLine &line, PolledJob job)
 {
-    QStringList options
-        = job.newDisk.isEmpty() ? QStringList() : QStringList{u"--new-disk"_s, job.newDisk};
+    QStringList options;
     if (const std::optional<QString> file = line.value(pduPasswordOption))
         options << QString::fromLatin1(pduPasswordOption.name) << *file;
-    const int result = delegateTo(setupSubcommand(), options,
-                                  {job.undoesStage ? u"undo"_s : u"apply"_s, job.subject}, line);
+    const int result
+        = delegateTo(setupSubcommand(), options,
+                     {job.intent.undoesStage ? u"undo"_s : u"apply"_s, job.intent.subject}, line);
     if (result == Done && !line.has(planOption) && readUnfinishedJob(line, job) == Done
-        && job.kind != JobKind::Action)
+        && job.intent.kind != JobKind::Action)
         printErrorLine(
             Message::tr("The stage has nothing left to do. Abandon the job to remove its record"));
     return result;
 }
 
+// A repair needs this computer's audit log, and a stage of the setup needs its own options.
 int resumeJob(const CommandLine &line)
 {
-    JobIntent job;
+    PolledJob job;
     if (const int polled = readUnfinishedJob(line, job); polled != Done)
         return polled;
-    if (job.kind == JobKind::Repair)
-        return delegateTo(splitBrainSubcommand(), {u"--finish"_s}, {job.subject}, line);
-    if (job.kind == JobKind::Setup || job.kind == JobKind::DiskReplacement)
+    const JobIntent &intent = job.intent;
+    if (intent.kind == JobKind::Repair)
+        return delegateTo(splitBrainSubcommand(), {u"--finish"_s}, {intent.subject}, line);
+    if (intent.kind == JobKind::Setup && !isReplacement(intent))
         return resumeStage(line, job);
-    return runJobPlan(line, planJobResumption);
+    const std::variant<ClusterProfile, int> profile
+        = loadProfileOrExitCode(line.operands().first(), jobsCommand);
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    return followJob(JobCourse::resuming(line.operands().last(), *job.snapshot),
+                     std::get<ClusterProfile>(profile), line,
+                     intent.newDisk.isEmpty() ? std::nullopt : std::optional(intent.newDisk),
+                     jobsCommand);
 }
 
 int runJobs(const CommandLine &line)
@@ -124,7 +145,7 @@ int runJobs(const CommandLine &line)
     if (operands.size() == 3 && operands.at(1) == u"resume")
         return resumeJob(line);
     if (operands.size() == 3 && operands.at(1) == u"abandon")
-        return runJobPlan(line, planJobAbandonment);
+        return abandonJob(line);
     return wrongUsage(Message::tr("expected a CLUSTER, alone or with resume or abandon and an ID"),
                       jobsCommand);
 }

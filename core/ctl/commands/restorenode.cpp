@@ -2,27 +2,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/restorenode.h"
 
-#include "core/action/node/restoreplan.h"
 #include "core/action/run/planrunbook.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commands/addcluster.h"
-#include "core/ctl/commands/nodeconfiguration.h"
 #include "core/ctl/commands/setup.h"
 #include "core/ctl/commands/verbs.h"
 #include "core/ctl/console.h"
-#include "core/ctl/delegation.h"
+#include "core/ctl/followjob.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/pollonce.h"
-#include "core/model/facts/newsystem.h"
 #include "core/setup/replace/newhostkey.h"
 #include "core/stack/stacks.h"
-
-#include <QCoreApplication>
 
 namespace Ctl
 {
 using namespace Core;
-using namespace Qt::StringLiterals;
 
 namespace
 {
@@ -42,66 +36,6 @@ int printRestoreRunbook(const QString &cluster, const Verb &verb)
         printToStdout(planRunbook(plan, cluster));
         return int(Done);
     });
-}
-
-struct RestoreProgress {
-    QString stage; // the stage of the setup that the job needs next; may be empty
-    bool isComplete = false;
-};
-
-RestoreProgress readRestoreProgress(const ClusterProfile &profile, const Verb &verb)
-{
-    OneCluster cluster(withoutBmcs(profile), readOnlyWaitLimit, false);
-    QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
-    QCoreApplication::exec();
-    const SnapshotPtr now = cluster.session().store().current();
-    // The plan of the verb explains an untrusted key.
-    if (hasUntrustedHostKey(machineOf(*now, verb.node)))
-        return {};
-    const ActionPlan plan = planVerb(verb, *now);
-    return {stageBeforeRestoration(plan), hasNothingToRestore(plan)};
-}
-
-int applyRestoreStage(const CommandLine &line, const QString &stage)
-{
-    QStringList options;
-    if (const auto disk = line.value(newDiskOption); disk && stage.startsWith(u"replace-"))
-        options << QString::fromLatin1(newDiskOption.name) << *disk;
-    return delegateTo(setupSubcommand(), options, {u"apply"_s, stage}, line);
-}
-
-// A stage may be needed at once, or only when the node has booted.
-int restoreNode(const CommandLine &line, const ClusterProfile &profile, const Verb &verb)
-{
-    const ActionOptions options = actionOptionsOf(line);
-    const bool stopsAfterOnePlan = options.plan || options.json;
-    const auto runVerbPlan = [&] {
-        return runAction(
-            profile, options, [&](Session &) { return Planner(std::bind_front(planVerb, verb)); },
-            "node");
-    };
-    QString stage = readRestoreProgress(profile, verb).stage;
-    if (stage.isEmpty()) {
-        const int code = runVerbPlan();
-        if (code != NotWell || stopsAfterOnePlan)
-            return code;
-        stage = readRestoreProgress(profile, verb).stage;
-        if (stage.isEmpty())
-            return code;
-    }
-    if (stage == u"replace-node" && !options.json)
-        mentionRecordedConfiguration(line.argument("CLUSTER"), profile.name, verb.node);
-    int code = applyRestoreStage(line, stage);
-    if (code != Done || stopsAfterOnePlan)
-        return code;
-    if (!readRestoreProgress(profile, verb).isComplete)
-        code = runVerbPlan();
-    // The cluster copies the data by itself, and can finish before the plan is made.
-    if (code == NotAllowed && readRestoreProgress(profile, verb).isComplete)
-        code = Done;
-    if (code == Done && stage == u"replace-node" && !profile.watcher.isEmpty())
-        code = applyRestoreStage(line, u"alerts"_s);
-    return code;
 }
 
 int runRestoreNode(const CommandLine &line)
@@ -127,7 +61,7 @@ int runRestoreNode(const CommandLine &line)
         if (machine.name == verb.node && !hostKeys.isEmpty())
             confirmHostKeys(machine, hostKeys);
     }
-    return restoreNode(line, profile, verb);
+    return followJob(JobCourse(verb), profile, line, line.value(newDiskOption), "node");
 }
 } // namespace
 

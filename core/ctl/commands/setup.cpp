@@ -10,15 +10,13 @@
 #include "core/ctl/commands/addcluster.h"
 #include "core/ctl/commands/validateprofile.h"
 #include "core/ctl/console.h"
-#include "core/ctl/output/setupreport.h"
+#include "core/ctl/setupcall.h"
 #include "core/ctl/setupconfirmations.h"
-#include "core/ctl/waitnotice.h"
 #include "core/setup/commonsettings.h"
 #include "core/setup/debian/growdiskstage.h"
-#include "core/setup/repair/volumesurvey.h"
 #include "core/setup/runbook.h"
 
-#include <QCoreApplication>
+#include <algorithm>
 
 #include <algorithm>
 
@@ -35,14 +33,6 @@ constexpr Option quorumServerOption{
 constexpr Option diskSizeOption{"--size", "GUEST:SIZE",
                                 QT_TRANSLATE_NOOP("Core", "The new size for the stage grow-disk.")};
 
-BmcPasswords toBmcPasswords(const QMap<NodeName, QString> &lines)
-{
-    BmcPasswords passwords;
-    for (auto line = lines.cbegin(); line != lines.cend(); ++line)
-        passwords.insert(line.key(), Password(line->toUtf8()));
-    return passwords;
-}
-
 QStringList stageIds()
 {
     QStringList ids;
@@ -54,127 +44,54 @@ QStringList stageIds()
     return ids;
 }
 
-bool isDoneOrSkipped(const StageStatus &status)
+// A plan that leaves its stage unchanged is not run again, because it might be a fence test.
+int applySetup(const SetupCall &call)
 {
-    return status.report.state == StageState::Done || status.report.state == StageState::Skipped;
+    const ActionOptions &options = call.options;
+    std::optional<Message> previous;
+    for (;;) {
+        const auto checked = call.checkSetupStages();
+        if (!checked)
+            return checked.error();
+        const QList<StageStatus> &stages = checked->stages;
+        const auto next = std::ranges::find_if_not(stages, isDoneOrSkipped);
+        // A repair that has run has nothing left to check, which is not worth a line.
+        if (previous && !call.stage.isEmpty() && stages.first().stage->isRepair
+            && stages.first().report.state == StageState::Skipped)
+            return Done;
+        if (next == stages.end() || next->report.state == StageState::Unknown
+            || next->report.summary == previous)
+            return call.report(stages);
+        if (!previous && options.yes && !options.json)
+            writeToTerminal(
+                stderr,
+                printable(missingConfirmationsText(stages, checked->state, options.confirm)));
+        previous = next->report.summary;
+        const int code = call.runStage(*next->stage, StageDirection::Apply);
+        if (code != Done || options.plan || options.json)
+            return code;
+    }
 }
 
-struct CheckedSetup {
-    QList<StageStatus> stages; // at least one
-    SetupState state;
-};
-
-struct SetupCall {
-    ClusterProfile profile;
-    SetupSpec spec;
-    QString stage; // empty for all stages
-    ActionOptions options;
-    QStringList hostKeys;
-    BmcPasswords bmcPasswords;
-    BmcPasswords pduPasswords;
-
-    // Returns an exit code on failure.
-    tl::expected<CheckedSetup, int> checkSetupStages() const
-    {
-        WaitNotice wait;
-        if (!options.json)
-            wait.begin(Message::tr("Check the machines"));
-        OneCluster cluster(withoutBmcs(profile), readOnlyWaitLimit, false, hostKeys);
-        cluster.session().connectWatcher();
-        SetupChecks checks(profile, cluster.session().actions());
-        QObject::connect(&cluster, &OneCluster::ready, &checks, &SetupChecks::check);
-        QObject::connect(&checks, &SetupChecks::finished, &checks,
-                         [] { QCoreApplication::exit(); });
-        QList<StageStatus> stages
-            = QCoreApplication::exec() == Done ? checks.stages() : QList<StageStatus>();
-        if (stages.isEmpty())
-            return tl::unexpected(Interrupted);
-        if (!stage.isEmpty())
-            stages << checks.repairs();
-        stages.removeIf([this](const StageStatus &status) {
-            return !stage.isEmpty() && stage != QLatin1StringView(status.stage->id);
-        });
-        if (stages.isEmpty())
-            return tl::unexpected(
-                ended(BadInput, Message::tr("This system has no stage named %1.", {stage})));
-        return CheckedSetup{stages, checks.state().value_or(SetupState{spec})};
+int runSetupAction(SetupCall &call, const QString &action)
+{
+    if (action == u"runbook" || action == u"export") {
+        printToStdout(action == u"runbook"
+                          ? setupRunbook({call.spec})
+                          : QString::fromUtf8(toJson(exportedSetup(call.profile))));
+        return Done;
     }
-
-    int report(const QList<StageStatus> &stages) const
-    {
-        if (options.json)
-            writeToTerminal(stdout, setupDocument(profile.name, stages));
-        else
-            printToStdout(setupText(stages));
-        if (stages.first().report.state == StageState::Unknown)
-            return CannotReach;
-        return std::ranges::all_of(stages, isDoneOrSkipped) ? Done : NotWell;
+    if (action == u"check" || action == u"undo") {
+        const auto checked = call.checkSetupStages();
+        if (!checked)
+            return checked.error();
+        return action == u"check"
+            ? call.report(checked->stages)
+            : call.runStage(*checked->stages.first().stage, StageDirection::Undo);
     }
-
-    int runPlan(const Stage &planned, StageDirection direction) const
-    {
-        const bool usesPdu = QLatin1StringView(planned.id) == u"second-fencing";
-        const Planner planner
-            = stagePlanner(planned, direction, spec, usesPdu ? pduPasswords : bmcPasswords);
-        const bool isDrillStage = QLatin1StringView(planned.id) == u"drill";
-        ActionOptions stageOptions = options;
-        stageOptions.surveys = !options.json;
-        // The drill's prediction needs the results of the fence path tests.
-        stageOptions.fencePaths = isDrillStage;
-        stageOptions.watcher = planned.readsWatcher;
-        // The drill may have to power its node on. The other stages reach the BMCs from the nodes.
-        return runAction(
-            isDrillStage ? profile : withoutBmcs(profile), stageOptions,
-            [&planner](Session &) { return planner; }, "setup");
-    }
-
-    // A plan that leaves its stage unchanged is not run again, because it might be a fence test.
-    int apply() const
-    {
-        std::optional<Message> previous;
-        for (;;) {
-            const auto checked = checkSetupStages();
-            if (!checked)
-                return checked.error();
-            const QList<StageStatus> &stages = checked->stages;
-            const auto next = std::ranges::find_if_not(stages, isDoneOrSkipped);
-            // A repair that has run has nothing left to check, which is not worth a line.
-            if (previous && !stage.isEmpty() && stages.first().stage->isRepair
-                && stages.first().report.state == StageState::Skipped)
-                return Done;
-            if (next == stages.end() || next->report.state == StageState::Unknown
-                || next->report.summary == previous)
-                return report(stages);
-            if (!previous && options.yes && !options.json)
-                writeToTerminal(
-                    stderr,
-                    printable(missingConfirmationsText(stages, checked->state, options.confirm)));
-            previous = next->report.summary;
-            const int code = runPlan(*next->stage, StageDirection::Apply);
-            if (code != Done || options.plan || options.json)
-                return code;
-        }
-    }
-
-    int run(const QString &action)
-    {
-        if (action == u"runbook" || action == u"export") {
-            printToStdout(action == u"runbook" ? setupRunbook({spec})
-                                               : QString::fromUtf8(toJson(exportedSetup(profile))));
-            return Done;
-        }
-        if (action == u"check" || action == u"undo") {
-            const auto checked = checkSetupStages();
-            if (!checked)
-                return checked.error();
-            return action == u"check"
-                ? report(checked->stages)
-                : runPlan(*checked->stages.first().stage, StageDirection::Undo);
-        }
-        options.plan = options.plan || action == u"plan";
-        return apply();
-    }
-};
+    call.options.plan = call.options.plan || action == u"plan";
+    return applySetup(call);
+}
 
 std::optional<int> parseSetupActionAndStage(const QStringList &arguments, SetupCall &call)
 {
@@ -188,31 +105,6 @@ std::optional<int> parseSetupActionAndStage(const QStringList &arguments, SetupC
     if (ids.contains(call.stage) || (arguments.size() == 2 && arguments[1] != u"undo"))
         return std::nullopt;
     return wrongUsage(Message::tr("STAGE is one of: %1", {ids.join(u", ")}), "setup");
-}
-
-// The new disk applies to this run only, and is never saved.
-std::optional<int> parseNewDiskOption(const std::optional<QString> &newDiskArgument,
-                                      SetupCall &call)
-{
-    if (!newDiskArgument)
-        return std::nullopt;
-    const QString device = newDiskArgument->section(u':', 1);
-    const NodeName name(newDiskArgument->section(u':', 0, 0));
-    if (!call.stage.startsWith(u"replace-") || device.isEmpty()
-        || !call.spec.nodeNames().contains(name))
-        return wrongUsage(Message::tr("--new-disk requires the stage replace-disk and NODE:DEVICE"),
-                          "setup");
-    for (ProfileMachine &machine : call.profile.machines)
-        setSetupValue(machine.unknown, QString::fromLatin1(newDiskSetting().key),
-                      machine.name == name ? device : QString());
-    const Expected<SetupSpec> spec = setupSpecOf(call.profile);
-    if (!spec) {
-        Message invalid = newDiskSetting().invalid;
-        invalid.args = {device};
-        return ended(BadInput, invalid);
-    }
-    call.spec = *spec;
-    return std::nullopt;
 }
 
 // The size applies to this run only, and is never saved.
@@ -269,8 +161,10 @@ int runSetup(const CommandLine &line)
         wrong = parseSetupActionAndStage(rest, call);
     if (!wrong)
         wrong = loadSetup(rest, line.value(quorumServerOption), call);
+    if (!wrong && line.has(newDiskOption) && !call.stage.startsWith(u"replace-"))
+        wrong = wrongNewDiskUsage();
     if (!wrong)
-        wrong = parseNewDiskOption(line.value(newDiskOption), call);
+        wrong = call.useNewDisk(line.value(newDiskOption));
     if (!wrong)
         wrong = parseDiskSizeOption(line.value(diskSizeOption), call);
     if (wrong)
@@ -282,7 +176,7 @@ int runSetup(const CommandLine &line)
             return ended(BadInput, lines.error().what);
         call.pduPasswords = toBmcPasswords(*lines);
     }
-    return call.run(rest[1]);
+    return runSetupAction(call, rest[1]);
 }
 } // namespace
 

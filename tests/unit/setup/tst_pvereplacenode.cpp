@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/setup/replace/nextplan.h"
+#include "core/setup/jobcourse.h"
 #include "tests/testmain.h"
 #include "tests/unit/setup/pvesample.h"
 
@@ -191,17 +191,73 @@ private slots:
 
     void eachPlanLeadsToTheNextUntilNothingIsLeft()
     {
-        const auto nextPlan = [](const Pair &pair) {
+        const auto nextOf = [](const Pair &pair) {
             const ClusterSnapshot now = pair.monitored.snapshot();
-            const Planner planner = plannerAfterReplacementPlan(pair, now);
-            return planner ? logText(planner(now).title) : QString();
+            const SetupState state = pair;
+            JobCourse course({VerbKind::RestoreNode, pve1});
+            ClusterSnapshot replaced = now;
+            replaced.machines[pve1].contact.state = ContactState::Refused;
+            replaced.machines[pve1].contact.error = Error{ErrorKind::HostKeyChanged};
+            const SetupState wiped = WipedPair().withPool();
+            course.next({replaced, &wiped});
+            course.noteEnd(OutcomeKind::Cancelled);
+            const NextPlan next = course.next({now, &state});
+            if (next.needsInput)
+                return u"input"_s;
+            return next.planner ? logText(next.planner(now).title) : QString();
         };
-        QCOMPARE(nextPlan(WipedPair()), QString());
-        QCOMPARE(nextPlan(WipedPair().withPool()), u"Setup: Node replacement"_s);
+        QCOMPARE(nextOf(WipedPair()), u"input"_s);
+        QCOMPARE(nextOf(WipedPair().withPool()), u"Setup: Node replacement"_s);
         Pair joined = Pair("complete").fact(pve1, "record", "replaced:pve1");
-        QCOMPARE(nextPlan(joined), QString());
         joined.monitored.dead = pve1;
-        QCOMPARE(nextPlan(joined), u"Restore redundancy with pve1"_s);
+        QCOMPARE(nextOf(joined), u"Restore redundancy with pve1"_s);
+    }
+
+    void aReplacementOwesTheWatcherTheNewKey()
+    {
+        const auto watched = [](SetupState state) {
+            state.spec.profile.watcher = u"outside"_s;
+            state.watcher = WatcherState();
+            return state;
+        };
+        ClusterSnapshot now = Pair("complete").monitored.snapshot();
+        const SetupState wiped = watched(WipedPair().withPool());
+        ClusterSnapshot reinstalled = now;
+        reinstalled.machines[pve1].configuration.value->nodes.resize(1);
+        JobCourse first({VerbKind::RestoreNode, pve1});
+        QVERIFY(first.next({reinstalled, &wiped}).planner);
+        first.noteEnd(OutcomeKind::Done);
+        QCOMPARE(first.stageToSurvey(now), u"replace-node"_s);
+
+        // Another console finds only the record, after the node was restored.
+        const Job record{.intent = {JobKind::Restore},
+                         .request = requestToJson({VerbKind::RestoreNode, pve1}),
+                         .remaining = {message("Give the watcher the new key")}};
+        now.machines[pve2].jobs.value = NodeJobs{.records = {record}};
+        JobCourse second = JobCourse::resuming(u"restore"_s, now);
+        QCOMPARE(second.stageToSurvey(now), u"alerts"_s);
+        const SetupState joined = watched(Pair("complete"));
+        for (JobCourse *course : {&first, &second}) {
+            NextPlan next = course->next({now, &joined});
+            if (next.planner && !next.stage) { // the restoration itself
+                QCOMPARE(next.planner(now).laterStages, record.remaining);
+                course->noteEnd(OutcomeKind::Done);
+                QVERIFY(course->mayContinue());
+                next = course->next({now, &joined});
+            }
+            QCOMPARE(next.stage ? next.stage->id : "", "alerts");
+        }
+    }
+
+    void aPlanThatChangesNothingIsNotRepeated()
+    {
+        const ClusterSnapshot now = Pair("complete").monitored.snapshot();
+        const SetupState wiped = WipedPair().withPool();
+        JobCourse course = JobCourse::of({JobKind::Setup, u"replace-node"_s}, {}, now).value();
+        QVERIFY(course.next({now, &wiped}).planner);
+        course.noteEnd(OutcomeKind::Done);
+        const NextPlan again = course.next({now, &wiped});
+        QVERIFY(again.stage && !again.planner && !again.isComplete);
     }
 
     void anUnsafeReplacementIsRefused()
