@@ -22831,6 +22831,7 @@
     </message>
     <message>
         <source>The new machine inherits no test. Afterwards, run a drill on %1, and apply the Alerts stage again if a watcher is installed.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La nouvelle machine n’hérite d’aucun test. Testez ensuite la bascule de %1, et appliquez de nouveau la phase Alertes si un service de surveillance est installé.</translation>
     </message>
     <message>
@@ -23016,6 +23017,7 @@
     </message>
     <message>
         <source>Replication stays paused</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La réplication reste suspendue</translation>
     </message>
     <message>
@@ -24395,6 +24397,118 @@
         <source>split brain: %1 changed on %2, and the DRBD state on %3 is unknown</source>
         <translation>split-brain&#xa0;: %1 modifiés sur %2, et l’état de DRBD sur %3 est inconnu</translation>
     </message>
+    <message>
+        <source>Check %1 and allow guests</source>
+        <translation>Vérifier %1 et autoriser les VM</translation>
+    </message>
+    <message>
+        <source>These guests are not back on %1: %2</source>
+        <translation>Ces VM ne sont pas revenues sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Hold %1</source>
+        <translation>Mettre %1 en attente</translation>
+    </message>
+    <message>
+        <source>Power on</source>
+        <translation>Allumer</translation>
+    </message>
+    <message>
+        <source>Rejoin</source>
+        <translation>Réintégrer le cluster</translation>
+    </message>
+    <message>
+        <source>Move the guests back</source>
+        <translation>Ramener les VM</translation>
+    </message>
+    <message>
+        <source>redundancy is restored</source>
+        <translation>la redondance est rétablie</translation>
+    </message>
+    <message>
+        <source>Verify the copies</source>
+        <translation>Vérifier les copies</translation>
+    </message>
+    <message>
+        <source>Return to service</source>
+        <translation>Remettre en service</translation>
+    </message>
+    <message>
+        <source>Prepare %1</source>
+        <translation>Préparer %1</translation>
+    </message>
+    <message>
+        <source>Discard the changes of %1</source>
+        <translation>Abandonner les modifications de %1</translation>
+    </message>
+    <message>
+        <source>Save the changes of %1</source>
+        <translation>Sauvegarder les modifications de %1</translation>
+    </message>
+    <message>
+        <source>Still to do: %1</source>
+        <translation>Reste à faire&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Upgrade %1</source>
+        <translation>Mettre à jour %1</translation>
+    </message>
+    <message>
+        <source>Update the other node, if it needs it</source>
+        <translation>Mettre à jour l’autre nœud, s’il en a besoin</translation>
+    </message>
+    <message>
+        <source>Give the watcher the new key</source>
+        <translation>Donner la nouvelle clé à la surveillance</translation>
+    </message>
+    <message>
+        <source>Record what the restoration must do afterwards</source>
+        <translation>Enregistrer ce que le rétablissement devra faire ensuite</translation>
+    </message>
+    <message>
+        <source>Prepare the new disk</source>
+        <translation>Préparer le nouveau disque</translation>
+    </message>
+    <message>
+        <source>Prepare and join %1</source>
+        <translation>Préparer et intégrer %1</translation>
+    </message>
+    <message>
+        <source>Prepare the pools</source>
+        <translation>Préparer les pools</translation>
+    </message>
+    <message>
+        <source>The new machine inherits no test. Afterwards, run a drill on %1.</source>
+        <translation>La nouvelle machine n’hérite d’aucun test. Testez ensuite la bascule de %1.</translation>
+    </message>
+    <message>
+        <source>Download the packages</source>
+        <translation>Télécharger les paquets</translation>
+    </message>
+    <message>
+        <source>%1 stays in standby or in maintenance until you end it</source>
+        <translation>%1 reste en standby ou en maintenance jusqu’à ce que vous y mettiez fin</translation>
+    </message>
+    <message>
+        <source>Finish the job “%1”</source>
+        <translation>Terminer l’opération «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The job has nothing left to do</source>
+        <translation>L’opération n’a plus rien à faire</translation>
+    </message>
+    <message>
+        <source>These replication jobs stay paused: %1</source>
+        <translation>Ces tâches de réplication restent suspendues&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Keep unreplicated writes</source>
+        <translation>Garder les écritures non répliquées</translation>
+    </message>
+    <message>
+        <source>%1 of %2 guests copied</source>
+        <translation>%1 VM copiées sur %2</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -24712,6 +24826,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>Still stopped after this action: %1.</source>
         <translation>Toujours à l’arrêt après cette action&#xa0;: %1.</translation>
     </message>
+    <message>
+        <source>The job continues if you leave this page.</source>
+        <translation>L’opération continue si vous quittez cette page.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ActionSteps</name>
@@ -24881,6 +24999,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>The last command may have run. Check %1</source>
         <translation>La dernière commande a peut-être été exécutée. Vérifiez %1</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Étape %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Stage %1 of %2</source>
+        <translation>Phase %1 sur %2</translation>
     </message>
 </context>
 <context>
@@ -25479,6 +25605,10 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>at risk</source>
         <translation>à risque</translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation>Redémarrage</translation>
     </message>
 </context>
 <context>
@@ -28409,8 +28539,16 @@ Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les co
         <translation>En cours&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Step %1 of %2: %3</source>
-        <translation>Étape %1 sur %2&#xa0;: %3</translation>
+        <source>Show the job</source>
+        <translation>Afficher l’opération</translation>
+    </message>
+    <message>
+        <source>Interrupted: %1</source>
+        <translation>Interrompu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Its lock on the nodes expires in about a minute. You can then resume it.</source>
+        <translation>Son verrou sur les nœuds expire dans une minute environ. Vous pourrez alors reprendre l’opération.</translation>
     </message>
 </context>
 <context>
@@ -31707,6 +31845,10 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
         <source>This migration cannot be cancelled: %1.</source>
         <translation>Cette migration ne peut pas être annulée&#xa0;: %1.</translation>
     </message>
+    <message>
+        <source>If you stop now, the job is not finished. %1.</source>
+        <translation>Si vous arrêtez maintenant, l’opération reste inachevée. %1.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::Scenario</name>
@@ -32868,10 +33010,6 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <message>
         <source>Checking…</source>
         <translation>Vérification…</translation>
-    </message>
-    <message>
-        <source>Step %1 of %2</source>
-        <translation>Étape %1 sur %2</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -34190,6 +34328,61 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>suspended</source>
         <translation>suspendu</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::JobOutline</name>
+    <message>
+        <source>Update both nodes</source>
+        <translation>Mettre à jour les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Repair of %1</source>
+        <translation>Réparation de %1</translation>
+    </message>
+    <message>
+        <source>Disk replacement</source>
+        <translation>Remplacement de disque</translation>
+    </message>
+    <message>
+        <source>Restore redundancy</source>
+        <translation>Rétablir la redondance</translation>
+    </message>
+    <message>
+        <source>Done in %1</source>
+        <translation>Terminé en %1</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>Non exécuté</translation>
+    </message>
+    <message>
+        <source>Cluster %1</source>
+        <translation>Cluster %1</translation>
+    </message>
+    <message>
+        <source>Stages of the job</source>
+        <translation>Phases de l’opération</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Terminé</translation>
+    </message>
+    <message>
+        <source>Needs your confirmation</source>
+        <translation>Attend votre confirmation</translation>
+    </message>
+    <message>
+        <source>Later, with its own confirmation</source>
+        <translation>Plus tard, avec sa propre confirmation</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Pas encore commencé</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>En cours</translation>
     </message>
 </context>
 </TS>

@@ -6,10 +6,14 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/affectednode.h"
+#include "core/model/health/jobproblems.h"
+#include "core/model/health/jobs.h"
 #include "core/model/health/lostguests.h"
 
 namespace Core
 {
+using namespace Qt::StringLiterals;
+
 namespace
 {
 // An accepted problem stays marked while it colours a verdict. So that the survivor of a failure
@@ -36,10 +40,23 @@ bool takesGuestsDown(const Problem &problem)
 {
     return isNodeProblem(problem.kind) && problem.verdict == VerdictKind::Service;
 }
+
+// A drill, a fence or a restoration also expects a node to be away, but that node was lost.
+NodeName nodeRestartedByJob(const ClusterView &view)
+{
+    const std::optional<Job> job = runningAction(*view.snapshot);
+    if (!job || (job->intent.kind != JobKind::Update && job->request[u"verb"] != u"rebootNode"_s))
+        return {};
+    const Problem *absence = firstOf(view.health.problems, [&job](const Problem &problem) {
+        return isNodeProblem(problem.kind) && isExpectedBy(*job, problem);
+    });
+    return absence ? affectedNodeOf(*absence) : NodeName();
+}
 } // namespace
 
 SubjectStates::SubjectStates(const ClusterView &view)
-    : m_view(view), m_outage(firstOf(view.health.problems, takesGuestsDown))
+    : m_view(view), m_outage(firstOf(view.health.problems, takesGuestsDown)),
+      m_restarting(nodeRestartedByJob(view))
 {
     for (const Problem &problem : view.health.problems) {
         if (!deservesMark(problem))
@@ -88,6 +105,8 @@ const Problem *SubjectStates::worstProblemOf(const Subject &subject) const
 
 Tone SubjectStates::toneOfMachine(const Machine &machine) const
 {
+    if (isRestarting(machine))
+        return Tone::Warning;
     if (lossOf(machine))
         return Tone::Bad;
     return worse(toneOf(stateOf(machine, *m_view.snapshot)),
@@ -105,9 +124,15 @@ Tone SubjectStates::toneOfResource(const ReplicationView &resource) const
     return worse(toneOf(resource.state), markOf(resourceSubject(resource.name)).tone);
 }
 
+bool SubjectStates::isRestarting(const Machine &node) const
+{
+    return node.name == m_restarting;
+}
+
 const Problem *SubjectStates::lossOf(const Machine &node) const
 {
-    if (isMachineReachable(node) || commandedState(node, *m_view.snapshot) != CommandedState::None)
+    if (isMachineReachable(node) || isRestarting(node)
+        || commandedState(node, *m_view.snapshot) != CommandedState::None)
         return nullptr;
     return firstOf(m_view.health.problems, [&node](const Problem &problem) {
         return affectedNodeOf(problem) == node.name && isNodeProblem(problem.kind)

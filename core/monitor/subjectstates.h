@@ -24,6 +24,7 @@ public:
     Tone toneOfResource(const ReplicationView &resource) const;
     const Problem *worstProblemOf(const Subject &subject) const; // null if it has none
 
+    bool isRestarting(const Machine &node) const; // it is away because a running job reboots it
     // The problem of an unreachable node that the cluster has dropped, unless this console has
     // turned the node off. Null otherwise.
     const Problem *lossOf(const Machine &node) const;
@@ -42,6 +43,7 @@ private:
 
     const ClusterView &m_view;
     const Problem *m_outage; // the loss of a node that has guests down; may be null
+    const NodeName m_restarting;
     QHash<std::pair<int, QString>, Mark> m_marks; // by the kind and the id of the subject
 };
 } // namespace Core

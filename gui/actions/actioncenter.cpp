@@ -4,6 +4,8 @@
 
 #include "core/action/engine/planqueries.h"
 #include "core/model/health/jobs.h"
+#include "core/monitor/clustermonitor.h"
+#include "core/plan/jobstages.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/repairoffer.h"
 #include "gui/actions/safetyoffers.h"
@@ -17,7 +19,7 @@ namespace Gui
 {
 ActionCenter::ActionCenter(const Theme &theme, const Core::Clock &clock, QWidget &window)
     : QObject(&window), m_theme(theme), m_clock(clock), m_window(window),
-      m_host(new SheetHost(&window)), m_tasks(new TaskList(this))
+      m_host(new SheetHost(theme, &window)), m_tasks(new TaskList(this))
 {
 }
 
@@ -32,7 +34,7 @@ void ActionCenter::add(const QString &cluster, ClusterSource &facts, Core::Actio
 {
     if (m_clusters.contains(cluster))
         return;
-    m_clusters.insert(cluster, {&facts, actions});
+    m_clusters.insert(cluster, {&facts, actions, Core::runningAction(*facts.snapshot())});
     connect(&facts, &ClusterSource::changed, this, [this, cluster] { onSnapshotChanged(cluster); });
     emit clustersChanged();
 }
@@ -91,11 +93,53 @@ ActionSheet *ActionCenter::presentPlan(const QString &cluster, const Core::Plann
     return opened;
 }
 
+ActionSheet *ActionCenter::presentFollowUp(const QString &cluster, const Core::Planner &planner,
+                                           const Core::ActionPlan &plan)
+{
+    if (sheet() && sheet()->isAwaitingConfirmation())
+        return nullptr;
+    ActionSheet *opened = presentPlan(cluster, planner);
+    if (opened) {
+        opened->complete(plan);
+        opened->setFocus(); // an Enter that was meant for Close must not confirm an unread plan
+    }
+    return opened;
+}
+
+// `record` is the run of the plan, if it has begun.
+QList<Core::Message> ActionCenter::stagesDoneBefore(const QString &cluster,
+                                                    const Core::ActionPlan &plan,
+                                                    const ActionRecord *record) const
+{
+    QList<Core::Message> titles;
+    for (const Entry &entry : m_entries) {
+        const ActionRecord &earlier = *entry.record;
+        if (&earlier == record)
+            break;
+        if (earlier.cluster() != cluster)
+            continue;
+        const auto &outcome = earlier.outcome();
+        const bool hasEndedJob = outcome && outcome->kind == Core::OutcomeKind::Done
+            && earlier.plan().laterStages.isEmpty();
+        if (hasEndedJob || !Core::isSameStagedJob(earlier.plan(), plan)) {
+            titles.clear();
+            continue;
+        }
+        for (const Core::JobStage &stage : Core::stagesOf(earlier.plan())) {
+            if (earlier.steps().value(stage.lastStep).state == StepState::Done
+                && !titles.contains(stage.title))
+                titles << stage.title;
+        }
+    }
+    return titles;
+}
+
 ActionSheet *ActionCenter::openSheet(const QString &cluster, const Core::Planner &planner,
-                                     const Core::ActionPlan &plan)
+                                     const Core::ActionPlan &plan, const ActionRecord *record)
 {
     auto *newSheet
         = new ActionSheet(m_theme, cluster, plan, m_clusters.value(cluster).facts, m_host);
+    newSheet->setEarlierStages(stagesDoneBefore(cluster, plan, record));
     newSheet->setUnavailabilityReason(unavailabilityReason(cluster));
     connect(newSheet, &ActionSheet::confirmed, this,
             [this, newSheet](const Core::ActionPlan &shown, const Core::Approval &approval) {
@@ -127,6 +171,7 @@ void ActionCenter::start(ActionSheet &sheet, const Core::ActionPlan &shown,
             entry.runningBefore << guest.id;
     }
     ActionRecord &record = *entry.record;
+    record.setKnownProblems(cluster.facts->monitor().view().health.problems);
     m_entries.push_back(std::move(entry));
     record.follow(cluster.actions->run(m_planner, shown, approval));
     m_tasks->add(record);
@@ -162,12 +207,17 @@ QMap<QString, Core::Job> ActionCenter::actionsOfOthers() const
 {
     QMap<QString, Core::Job> jobs;
     for (const auto &[name, cluster] : m_clusters.asKeyValueRange()) {
-        if (cluster.reported
+        if (cluster.reported && !wasInterrupted(name, *cluster.reported)
             && (Core::isUndescribed(*cluster.reported)
                 || cluster.reported->intent.run != cluster.ownRun))
             jobs.insert(name, *cluster.reported);
     }
     return jobs;
+}
+
+bool ActionCenter::wasInterrupted(const QString &cluster, const Core::Job &action) const
+{
+    return !Core::isUndescribed(action) && m_tasks->wasInterrupted(cluster, action.intent.run);
 }
 
 void ActionCenter::onSnapshotChanged(const QString &cluster)
@@ -231,7 +281,7 @@ ActionSheet *ActionCenter::open(const ActionRecord &record)
     if (it == m_entries.end())
         return nullptr;
     if (!sheet() || sheet()->record() != &record) {
-        openSheet(record.cluster(), it->planner, record.plan())->follow(*it->record);
+        openSheet(record.cluster(), it->planner, record.plan(), &record)->follow(*it->record);
         showRecoveryAdvice(*it);
     }
     sheet()->takeFocus();

@@ -48,6 +48,10 @@ public:
 
     // Plans on the current snapshot and replaces the open sheet. Null if the cluster is not open.
     ActionSheet *presentPlan(const QString &cluster, const Core::Planner &planner);
+    // Presents the next plan of a job, which nobody has asked for. `plan` is the planner's complete
+    // plan. Returns null if another plan is waiting for its confirmation.
+    ActionSheet *presentFollowUp(const QString &cluster, const Core::Planner &planner,
+                                 const Core::ActionPlan &plan);
     // `redirect` returns true if it has shown another page instead of the plan.
     using Redirect = std::function<bool(const Core::ActionPlan &plan)>;
     void setRedirect(Redirect redirect) { m_redirect = std::move(redirect); }
@@ -62,6 +66,8 @@ public:
     int running() const;
     // By cluster: the actions that the nodes report, where this window is not running one.
     QMap<QString, Core::Job> actionsOfOthers() const;
+    // Whether the action still has its lease, although it was killed on this computer.
+    bool wasInterrupted(const QString &cluster, const Core::Job &action) const;
     const ActionRecord *
     runningActionOn(const QString &cluster) const; // null if no action is running
     bool hasRunningAction(const QString &cluster) const
@@ -94,7 +100,9 @@ private:
         GuestOutages outages;
     };
     ActionSheet *openSheet(const QString &cluster, const Core::Planner &planner,
-                           const Core::ActionPlan &plan);
+                           const Core::ActionPlan &plan, const ActionRecord *record = nullptr);
+    QList<Core::Message> stagesDoneBefore(const QString &cluster, const Core::ActionPlan &plan,
+                                          const ActionRecord *record) const;
     void start(ActionSheet &sheet, const Core::ActionPlan &shown, const Core::Approval &approval);
     void onSnapshotChanged(const QString &cluster);
     void offer(ActionSheet &sheet, const Core::ActionPlan &plan);

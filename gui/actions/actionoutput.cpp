@@ -9,17 +9,34 @@
 #include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QTimer>
+#include <QToolButton>
 
 namespace Gui
 {
 ActionOutput::ActionOutput(const Theme &theme, QWidget *parent)
-    : QWidget(parent), m_text(makeOutputTextEdit(theme))
+    : QWidget(parent), m_theme(theme), m_fold(linkButton()), m_text(makeOutputTextEdit(theme))
 {
     m_text->setMaximumBlockCount(2000);
-    setLayout(vbox({m_text}));
-    setMaximumHeight(120);
-    whenLanguageChanges(this, [this] { m_text->setAccessibleName(tr("Command output")); });
+    m_text->setMaximumHeight(theme.scaled(140));
+    m_fold->setObjectName(QStringLiteral("outputFold"));
+    m_fold->setCheckable(true);
+    m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    setLayout(vbox({m_fold, m_text}, 4));
+    connect(m_fold, &QToolButton::toggled, this, &ActionOutput::updateFold);
+    connect(&theme, &Theme::changed, this, &ActionOutput::updateFold);
+    whenLanguageChanges(this, [this] { updateFold(); });
     hide();
+}
+
+void ActionOutput::updateFold()
+{
+    m_fold->setText(tr("Command output"));
+    m_fold->setIcon(tintedIcon(m_fold->isChecked() ? QStringLiteral(":/icons/chevron-down.svg")
+                                                   : QStringLiteral(":/icons/chevron-right.svg"),
+                               m_theme.colors().muted));
+    m_text->setAccessibleName(m_fold->text());
+    m_text->setVisible(m_fold->isChecked());
+    m_text->verticalScrollBar()->setValue(m_text->verticalScrollBar()->maximum());
 }
 
 void ActionOutput::follow(const ActionRecord *record)

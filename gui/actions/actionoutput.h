@@ -9,10 +9,11 @@
 #include <QWidget>
 
 class QPlainTextEdit;
+class QToolButton;
 
 namespace Gui
 {
-// The output of an action's commands. It is hidden while there is none.
+// The output of an action's commands. It is folded at first, and hidden while there is none.
 class ActionOutput : public QWidget
 {
     Q_OBJECT
@@ -22,8 +23,11 @@ public:
 
 private:
     void append(const OutputLine &line);
+    void updateFold();
 
+    const Theme &m_theme;
     QPointer<const ActionRecord> m_record;
+    QToolButton *m_fold;
     QPlainTextEdit *m_text;
     int m_step = -1; // the step that wrote the last line
 };

@@ -4,6 +4,7 @@
 
 #include "core/action/engine/actionrunner.h"
 #include "core/base/clock.h"
+#include "core/model/health/problem.h"
 
 namespace Gui
 {
@@ -43,6 +44,9 @@ public:
     ~ActionRecord() override;
     void follow(Core::ActionRunPtr run);
 
+    // The problems that the user could see when confirming the plan.
+    void setKnownProblems(const Core::Problems &problems) { m_knownProblems = problems; }
+    const Core::Problems &knownProblems() const { return m_knownProblems; }
     const QString &cluster() const { return m_cluster; }
     const Core::ActionPlan &plan() const { return m_plan; }
     const QDateTime &beganAt() const { return m_beganAt; } // UTC
@@ -86,6 +90,7 @@ private:
     const Core::Clock &m_clock;
     const QDateTime m_beganAt;
     QDateTime m_endedAt;
+    Core::Problems m_knownProblems;
     QList<StepRecord> m_steps;
     int m_step = -1;
     QList<OutputLine> m_output;

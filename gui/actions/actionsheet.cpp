@@ -3,6 +3,7 @@
 #include "gui/actions/actionsheet.h"
 
 #include "core/action/engine/approval.h"
+#include "core/plan/jobstages.h"
 #include "gui/actions/actionoutput.h"
 #include "gui/actions/actiontext.h"
 #include "gui/actions/approvalfields.h"
@@ -30,7 +31,7 @@ namespace Gui
 namespace
 {
 constexpr int widestConfirmText = 150; // px; the space left by the Copy and Cancel buttons
-constexpr int widestNextText = 350;
+constexpr int widestNextText = 350; // also for the confirm button of the job page
 
 QString withoutMnemonics(QString text)
 {
@@ -99,7 +100,8 @@ QLayout *ActionSheet::buildButtons()
     m_again = named(new QPushButton, "again", [this] { planAgain(); });
     m_close = named(new QPushButton, "close", [this] { close(); });
     m_confirm = named(new QPushButton, "confirm", [this] { confirm(); });
-    return vbox({m_runButtons, m_next, m_again, hbox({copy, space, m_close, m_confirm})});
+    m_buttons = vbox({m_runButtons, m_next, m_again, hbox({copy, space, m_close, m_confirm})});
+    return m_buttons;
 }
 
 bool ActionSheet::isAwaitingConfirmation() const
@@ -159,6 +161,30 @@ void ActionSheet::setAftermath(const ActionAftermath &aftermath)
 {
     m_aftermath = aftermath;
     refresh();
+}
+
+void ActionSheet::setEarlierStages(const QList<Core::Message> &titles)
+{
+    m_earlierStages = titles;
+}
+
+QList<Core::Message> ActionSheet::earlierStages() const
+{
+    const QList<Core::Message> remaining = Core::remainingStagesAt(m_plan, 0);
+    QList<Core::Message> titles = m_earlierStages;
+    titles.removeIf([&](const Core::Message &title) { return remaining.contains(title); });
+    return titles;
+}
+
+void ActionSheet::showStage(int stage)
+{
+    m_shownStage = stage;
+    refresh();
+}
+
+bool ActionSheet::showsJob() const
+{
+    return Core::isStagedJob(m_plan) && !m_plan.blocked();
 }
 
 void ActionSheet::planAgain()
@@ -236,13 +262,16 @@ void ActionSheet::refill()
     setAccessibleName(title);
     m_title->setText(title);
     m_clusterLabel->setText(tr("Cluster %1").arg(m_cluster));
+    m_clusterLabel->setVisible(!showsJob());
+    for (QPushButton *button : {m_next, m_again})
+        m_buttons->setAlignment(button, showsJob() ? Qt::AlignRight : Qt::Alignment());
     m_summary->setText(m_facts ? PlanText::summary(m_plan, *m_facts->snapshot()) : QString());
     m_planView->show(m_plan, m_before, m_facts);
     if (isAwaitingConfirmation() && m_facts)
         m_aftermath.next = unblockingOffer(m_plan, *m_facts->snapshot());
     const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
-    const auto fits
-        = [&](const QString &text) { return metrics.horizontalAdvance(text) <= widestConfirmText; };
+    const int room = showsJob() ? widestNextText : widestConfirmText;
+    const auto fits = [&](const QString &text) { return metrics.horizontalAdvance(text) <= room; };
     QString label = title;
     if (!fits(label) && m_plan.verb && m_facts)
         label = VerbNames::buttonLabel(m_plan.verb->kind, *m_facts->snapshot());
@@ -279,20 +308,39 @@ void ActionSheet::refresh()
     const QString runButtonsNote = m_runButtons->follow(m_record);
     if (m_record)
         m_planView->showProgress(*m_record);
+    if (showsJob())
+        refreshStage();
     if (isAwaitingConfirmation()) {
         refreshConfirmation();
     } else if (m_state == State::Running) {
         m_notice->clear();
         m_again->hide();
-        m_why->setText(
-            (runButtonsNote + u'\n' + tr("The action continues if you close this panel."))
-                .trimmed());
+        const QString continues = showsJob() ? tr("The job continues if you leave this page.")
+                                             : tr("The action continues if you close this panel.");
+        m_why->setText((runButtonsNote + u'\n' + continues).trimmed());
         m_why->show();
     } else {
         refreshOutcome();
     }
     if (focused && focused != this && (!focused->isVisibleTo(this) || !focused->isEnabled()))
         setFocus();
+    emit refreshed();
+}
+
+// The job page lists the steps of one stage at a time.
+void ActionSheet::refreshStage()
+{
+    const QList<Core::JobStage> stages = Core::stagesOf(m_plan);
+    if (!m_record || stages.isEmpty()) {
+        m_runningStage = -1;
+        return;
+    }
+    const int running = Core::stageOfStep(stages, m_record->step());
+    if (std::exchange(m_runningStage, running) != running)
+        m_shownStage = running;
+    const Core::JobStage &stage = stages.at(std::clamp(m_shownStage, 0, int(stages.size()) - 1));
+    m_title->setText(Core::rendered(m_state == State::Running ? stage.title : m_plan.title));
+    m_planView->showOnlySteps(stage.firstStep, stage.lastStep);
 }
 
 void ActionSheet::refreshConfirmation()
@@ -327,7 +375,8 @@ void ActionSheet::refreshOutcome()
     if (m_facts)
         place.safeState = pendingSafeStateOf(*m_record, *m_facts->snapshot());
     for (const Core::Finding &note : m_record->notes()) {
-        if (note.id.startsWith(u"action.safeState") || note.id.startsWith(u"restore."))
+        if (note.id.startsWith(u"action.safeState") || note.id.startsWith(u"restore.")
+            || note.id == u"action.remaining")
             lines << windowAdvice(note.text, place);
     }
     lines << m_aftermath.outages;

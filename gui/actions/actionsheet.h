@@ -63,6 +63,13 @@ public:
     void setAftermath(const ActionAftermath &aftermath);
     // Focuses the first required field, or else the default button.
     void takeFocus();
+    // The stages that earlier plans of the same job have done.
+    void setEarlierStages(const QList<Core::Message> &titles);
+    QList<Core::Message> earlierStages() const; // without those that this plan repeats
+    // Lists the steps of this stage of a running job, until the next stage begins.
+    void showStage(int stage);
+    // Whether the sheet is part of the job page. A blocked plan has no stages to show.
+    bool showsJob() const;
 
     State state() const { return m_state; }
     const QString &cluster() const { return m_cluster; }
@@ -80,6 +87,7 @@ signals:
     // Requests a new plan for the same action, based on the current snapshot.
     void newPlanRequested();
     void nextActionRequested(const Core::Planner &planner); // see ActionAftermath::next
+    void refreshed();
     void closed();
 
 protected:
@@ -96,6 +104,7 @@ private:
     // Rebuilds the widgets that depend on the plan, the language or the theme.
     void refill();
     void refresh();
+    void refreshStage();
     void refreshConfirmation();
     void refreshOutcome();
     // Returns true if the plan can be confirmed once the required fields are filled in.
@@ -115,6 +124,9 @@ private:
     QString m_unavailabilityReason;
     QPointer<ActionRecord> m_record;
     ActionAftermath m_aftermath;
+    QList<Core::Message> m_earlierStages;
+    int m_runningStage = -1;
+    int m_shownStage = -1;
     QTimer m_second;
 
     QLabel *m_title = nullptr;
@@ -125,6 +137,7 @@ private:
     ActionOutput *m_output = nullptr;
     QLabel *m_why = nullptr;
     ApprovalFields *m_fields = nullptr;
+    QLayout *m_buttons = nullptr;
     RunButtons *m_runButtons = nullptr;
     QPushButton *m_next = nullptr;
     QPushButton *m_again = nullptr;

@@ -136,11 +136,14 @@ void ActionSteps::show(const Core::ActionPlan &plan, const std::optional<Core::A
 {
     qDeleteAll(findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
     m_rows.clear();
-    const int noReturn = plan.pointOfNoReturnStep();
+    m_noReturnLine = nullptr;
+    m_noReturnStep = plan.pointOfNoReturnStep();
     for (int i = 0; i < int(plan.steps.size()); ++i) {
-        if (i == noReturn)
-            layout()->addWidget(new NoReturnLine(
-                m_theme, plan.confirmation.kind == Core::ConfirmationKind::TypeName, this));
+        if (i == m_noReturnStep) {
+            m_noReturnLine = new NoReturnLine(
+                m_theme, plan.confirmation.kind == Core::ConfirmationKind::TypeName, this);
+            layout()->addWidget(m_noReturnLine);
+        }
         auto *row = new StepRow(m_theme, i, plan.steps[size_t(i)].info, this);
         if (before && !planHasStep(*before, plan.steps[size_t(i)].info))
             row->showChangeLabel(tr("new or changed"));
@@ -153,6 +156,14 @@ void ActionSteps::show(const Core::ActionPlan &plan, const std::optional<Core::A
         layout()->addWidget(
             textLabel(tr("Removed: %1").arg(Core::rendered(removedStep.info.title)), "muted"));
     }
+}
+
+void ActionSteps::showOnly(int first, int last)
+{
+    for (int i = 0; i < m_rows.size(); ++i)
+        m_rows[i]->setVisible(first <= i && i <= last);
+    if (m_noReturnLine)
+        m_noReturnLine->setVisible(first <= m_noReturnStep && m_noReturnStep <= last);
 }
 
 void ActionSteps::setCommandsVisible(bool visible)

@@ -60,11 +60,14 @@ public:
     // Marks the differences from the previous plan, if there is one.
     void show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before);
     void show(const ActionRecord &record); // `record` must belong to the displayed plan
+    void showOnly(int first, int last);
     void setCommandsVisible(bool visible);
     const QList<StepRow *> &rows() const { return m_rows; }
 
 private:
     const Theme &m_theme;
     QList<StepRow *> m_rows;
+    NoReturnLine *m_noReturnLine = nullptr;
+    int m_noReturnStep = -1;
 };
 } // namespace Gui

@@ -4,6 +4,7 @@
 
 #include "core/action/engine/approval.h"
 #include "core/model/prediction/drill.h"
+#include "core/plan/jobstages.h"
 #include "gui/base/words.h"
 #include "gui/inspector/evidence.h"
 #include "gui/inspector/inspectorfacts.h"
@@ -165,6 +166,16 @@ QString stepList(const Core::ActionPlan &plan, const QList<int> &steps)
         titles << numberedStepTitle(step, plan.steps[size_t(step)].info.title);
     const QString list = titles.join(Text::tr("; "));
     return steps.size() > stepsListed ? list + u'…' : list;
+}
+
+QString positionText(const Core::ActionPlan &plan, int step)
+{
+    if (!Core::isStagedJob(plan))
+        return Text::tr("Step %1 of %2").arg(std::max(step, 0) + 1).arg(plan.steps.size());
+    const QList<Core::JobStage> stages = Core::stagesOf(plan);
+    return Text::tr("Stage %1 of %2")
+        .arg(Core::stageOfStep(stages, step) + 1)
+        .arg(stages.size() + plan.laterStages.size());
 }
 
 QString plainToolTip(const QString &text)
@@ -329,7 +340,7 @@ QString explanation(const Core::Outcome &outcome, const Core::ActionPlan &plan,
     case Core::OutcomeKind::Done:
         return Text::tr("The cluster was checked after the last step.");
     case Core::OutcomeKind::NotConfirmed:
-        return joinSentences({errorReason(outcome), notRestored,
+        return joinSentences({errorReason(outcome), notRestored, joinSentences(leftovers),
                               Text::tr("The commands were sent and will not be retried"),
                               Text::tr("Check the output and %1 before you try again").arg(where)});
     case Core::OutcomeKind::Failed:

@@ -18,6 +18,7 @@ QList<int> indexesBySeverity(const QList<Core::Finding> &findings);
 int pointOfNoReturn(const Core::ActionPlan &plan);
 // Lists the titles of the first few steps.
 QString stepList(const Core::ActionPlan &plan, const QList<int> &steps);
+QString positionText(const Core::ActionPlan &plan, int step); // "Step 2 of 3", "Stage 2 of 7"
 // Escapes the text, because Qt renders a tooltip that looks like HTML as rich text.
 QString plainToolTip(const QString &text);
 QString pointOfNoReturnText();

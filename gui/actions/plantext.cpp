@@ -3,8 +3,10 @@
 #include "gui/actions/plantext.h"
 
 #include "core/action/verbs/planlead.h"
+#include "core/base/shortlist.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/resourceterms.h"
+#include "core/plan/jobstages.h"
 
 #include <QCoreApplication>
 
@@ -92,14 +94,29 @@ QString countText(qsizetype count, bool resources)
                      : Text::tr("%n guest(s)", nullptr, int(count));
 }
 
-QList<ImpactRow> groupedByImpact(const QList<ImpactRow> &rows, bool resources)
+QString namesWithImpact(const QList<ImpactRow> &rows, const QString &impact)
+{
+    QStringList names;
+    for (const ImpactRow &row : rows) {
+        if (row.impact == impact)
+            names << row.guests;
+    }
+    return Core::rendered(Core::shortList(names));
+}
+
+// Only the job page has room for the names.
+QList<ImpactRow> groupedByImpact(const QList<ImpactRow> &rows, const Core::ActionPlan &plan,
+                                 bool resources)
 {
     QList<ImpactRow> groups;
     for (const ImpactRow &row : rows) {
         if (Core::firstWith(groups, &ImpactRow::impact, row.impact))
             continue;
         groups << row;
-        if (const auto count = std::ranges::count(rows, row.impact, &ImpactRow::impact); count > 1)
+        const auto count = std::ranges::count(rows, row.impact, &ImpactRow::impact);
+        if (Core::isStagedJob(plan))
+            groups.last().guests = namesWithImpact(rows, row.impact);
+        else if (count > 1)
             groups.last().guests = countText(count, resources);
     }
     return groups;
@@ -130,7 +147,7 @@ QList<ImpactRow> impactRows(const Core::ActionPlan &plan, const Core::EndState &
             rows.last().impact = Text::tr("%1 (worst case)").arg(rows.last().impact);
     }
     if (rows.size() > maxImpactRows)
-        rows = groupedByImpact(rows, end.resources);
+        rows = groupedByImpact(rows, plan, end.resources);
     const auto unpredicted = std::ranges::count_if(end.guests, [](const auto &guest) {
         return !guest.change && guest.runs == Core::Presence::Unpredicted;
     });

@@ -3,6 +3,8 @@
 #include "gui/actions/planview.h"
 
 #include "core/action/run/planrunbook.h"
+#include "core/action/safety/verbcommand.h"
+#include "core/plan/jobstages.h"
 #include "gui/actions/actionfindings.h"
 #include "gui/actions/actionsteps.h"
 #include "gui/actions/endstateview.h"
@@ -12,6 +14,7 @@
 #include "gui/base/openbox.h"
 #include "gui/base/widgets.h"
 
+#include <QLabel>
 #include <QPointer>
 #include <QScrollBar>
 #include <QTimer>
@@ -26,7 +29,7 @@ PlanView::PlanView(const Theme &theme, QString cluster, QWidget *parent)
       m_detailsFold(makeFoldButton("detailsFold")), m_details(new ActionFindings(theme)),
       m_endStateFold(makeFoldButton("endStateFold")), m_endState(new EndStateView(theme)),
       m_stepsFold(makeFoldButton("stepsFold")), m_steps(new ActionSteps(theme)),
-      m_saveRunbook(linkButton())
+      m_notes(textLabel()), m_saveRunbook(linkButton())
 {
     for (ActionFindings *findings : {m_problems, m_details})
         findings->setClusterName(m_cluster);
@@ -41,7 +44,7 @@ PlanView::PlanView(const Theme &theme, QString cluster, QWidget *parent)
                              vbox({m_detailsFold, m_details, m_endStateFold, m_endState,
                                    m_stepsFold, m_steps, m_saveRunbook},
                                   4),
-                             space},
+                             m_notes, space},
                             10));
     setWidget(content);
     setWidgetResizable(true);
@@ -68,12 +71,13 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
     m_steps->hide(); // rows that are added to a visible widget appear only later
     m_steps->show(plan, before);
     m_stepSeen = -1;
+    m_notes->hide();
     const bool hasRunbook
         = facts && plan.verb && plan.verb->kind == Core::VerbKind::RestoreNode && !plan.blocked();
     m_runbook = hasRunbook ? Core::planRunbook(plan, m_cluster) : QString();
     // A plan without a verb has no impact to show, so its steps are listed first. The tables then
     // describe the work that follows them.
-    m_listsSteps = !plan.verb && !plan.blocked();
+    m_listsSteps = !plan.verb && !plan.blocked() && !Core::isStagedJob(plan);
     auto *column = static_cast<QBoxLayout *>(widget()->layout());
     column->removeWidget(m_tables);
     column->insertWidget(column->indexOf(m_problems) + (m_listsSteps ? 2 : 1), m_tables);
@@ -137,6 +141,12 @@ void PlanView::updateParts()
 void PlanView::showProgress(const ActionRecord &record)
 {
     m_steps->show(record);
+    QStringList notes;
+    for (const Core::Finding &note : record.notes())
+        notes << Core::withClusterName(Core::rendered(note.text), m_cluster);
+    m_notes->setText(notes.join(QStringLiteral("\n\n")));
+    // The outcome repeats those that still matter.
+    m_notes->setVisible(record.running() && Core::isStagedJob(record.plan()) && !notes.isEmpty());
     const int step = record.step();
     if (step == m_stepSeen || step < 0 || step >= m_steps->rows().size())
         return;
@@ -145,6 +155,11 @@ void PlanView::showProgress(const ActionRecord &record)
         if (row)
             ensureWidgetVisible(row, 0, 12);
     });
+}
+
+void PlanView::showOnlySteps(int first, int last)
+{
+    m_steps->showOnly(first, last);
 }
 
 void PlanView::scrollToTop()

@@ -8,6 +8,7 @@
 
 #include <QScrollArea>
 
+class QLabel;
 class QToolButton;
 
 namespace Gui
@@ -35,6 +36,7 @@ public:
     // visible.
     void setAwaitingConfirmation(bool awaitingConfirmation);
     void showProgress(const ActionRecord &record);
+    void showOnlySteps(int first, int last); // until the next show()
     void unfoldSteps();
     void scrollToTop();
 
@@ -54,6 +56,7 @@ private:
     EndStateView *m_endState;
     QToolButton *m_stepsFold;
     ActionSteps *m_steps;
+    QLabel *m_notes; // those that a running job has reported
     QToolButton *m_saveRunbook;
     QString m_runbook; // empty unless the plan is a job that offers one
     bool m_asking = true;

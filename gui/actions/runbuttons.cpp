@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/runbuttons.h"
 
+#include "core/model/health/jobs.h"
+#include "core/plan/jobstages.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -30,6 +32,17 @@ QList<int> skippedByCancel(const Core::ActionPlan &plan, int current)
             skipped << step;
     }
     return skipped;
+}
+
+QString whatRemainsText(const Core::ActionPlan &plan, int current, int firstSkipped)
+{
+    const Core::StopPoint stop = firstSkipped == current + 1 ? Core::StopPoint{current}
+                                                             : Core::StopPoint{firstSkipped, false};
+    QStringList lines{
+        Core::rendered(Core::stillToDoText(Core::remainingStagesAt(plan, stop.step)))};
+    for (const Core::Message &leftover : Core::temporaryChangesAt(plan, stop))
+        lines << Core::rendered(leftover);
+    return RunButtons::tr("If you stop now, the job is not finished. %1.").arg(lines.join(u". "));
 }
 } // namespace
 
@@ -91,6 +104,8 @@ QString RunButtons::stopText() const
     if (step < 0)
         return tr("Repeating the pre-checks. Nothing has been changed yet.");
     const QList<int> skipped = skippedByCancel(plan, step);
+    if (Core::isStagedJob(plan) && !skipped.isEmpty())
+        return whatRemainsText(plan, step, skipped.first());
     const QString list = ActionText::stepList(plan, skipped);
     const int count = int(skipped.size());
     if (plan.isMonitoringStep(step))

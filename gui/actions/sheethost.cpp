@@ -4,14 +4,17 @@
 
 #include "gui/actions/actionrecord.h"
 #include "gui/actions/actionsheet.h"
+#include "gui/actions/joboutline.h"
 #include "gui/base/widgets.h"
 
 namespace Gui
 {
-SheetHost::SheetHost(QWidget *parent) : QWidget(parent)
+SheetHost::SheetHost(const Theme &theme, QWidget *parent)
+    : QWidget(parent), m_theme(theme), m_outline(new JobOutline(theme))
 {
-    setLayout(vbox({}));
-    setFixedWidth(ActionSheet::preferredWidth);
+    setLayout(hbox({m_outline}, 10));
+    setFixedWidth(theme.scaled(ActionSheet::preferredWidth));
+    m_outline->hide();
     hide();
 }
 
@@ -26,11 +29,26 @@ void SheetHost::open(ActionSheet *sheet)
     m_sheet = sheet;
     sheet->setAttribute(Qt::WA_DeleteOnClose);
     connect(sheet, &ActionSheet::closed, this, &SheetHost::onSheetClosed);
+    connect(sheet, &ActionSheet::refreshed, this, &SheetHost::arrange);
     layout()->addWidget(sheet);
+    m_outline->follow(*sheet);
+    arrange();
     sheet->show();
     show();
     window()->activateWindow(); // the request may come from a detached page
     sheet->takeFocus();
+}
+
+void SheetHost::arrange()
+{
+    const bool showsJob = m_sheet && m_sheet->showsJob();
+    if (std::exchange(m_isJobPage, showsJob) == showsJob)
+        return;
+    m_outline->setVisible(showsJob);
+    setFixedWidth(m_theme.scaled(ActionSheet::preferredWidth));
+    if (showsJob)
+        setMaximumWidth(QWIDGETSIZE_MAX);
+    emit jobPageChanged();
 }
 
 ActionSheet *SheetHost::sheet() const
@@ -50,7 +68,9 @@ void SheetHost::onSheetClosed()
 {
     const ActionRecord *action = m_sheet ? m_sheet->record() : nullptr;
     m_sheet = nullptr;
-    if (m_previousFocus && isAncestorOf(window()->focusWidget()))
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
+    arrange();
+    if (m_previousFocus && hadFocus)
         m_previousFocus->setFocus();
     hide();
     // Keep the dialog hidden until the action ends, or it would show the action as interrupted.

@@ -34,21 +34,36 @@ QString taskIdentity(const Core::JobIntent &job, const QStringList &commands)
     return job.kind == Core::JobKind::Action ? job.jobId() + commands.join(u'\n') : job.jobId();
 }
 
-bool isUpdateTask(const Task &task)
+// The plan that closes or abandons a job names it as its subject.
+QStringList jobsClosedBy(const Core::JobIntent &job)
 {
-    return task.verb && task.verb->kind == Core::VerbKind::UpdateNodes;
+    const bool namesJob = job.kind == Core::JobKind::Action && !job.subject.isEmpty();
+    return namesJob ? QStringList{job.subject} : QStringList();
+}
+
+// An update resumes on the node where it stopped, and a restoration with the guests that remain.
+bool isResumableTask(const Task &task)
+{
+    return task.verb
+        && (task.verb->kind == Core::VerbKind::UpdateNodes
+            || task.verb->kind == Core::VerbKind::RestoreNode);
 }
 
 bool isSameRequest(const Task &a, const Task &b)
 {
     if (a.cluster != b.cluster)
         return false;
-    // An update resumes on the node where it stopped, whichever node it began with.
-    if (isUpdateTask(a) && isUpdateTask(b))
-        return true;
+    if (isResumableTask(a) && isResumableTask(b))
+        return a.verb->kind == b.verb->kind;
     if (a.verb && b.verb)
         return *a.verb == *b.verb;
     return a.job.isEmpty() || b.job.isEmpty() ? a.title == b.title : a.job == b.job;
+}
+
+bool resolves(const Task &done, const Task &earlier)
+{
+    return isSameRequest(earlier, done)
+        || (done.cluster == earlier.cluster && done.closes.contains(earlier.job));
 }
 
 Task taskOf(const Core::JournalEntry &entry)
@@ -63,7 +78,9 @@ Task taskOf(const Core::JournalEntry &entry)
               .at = endedByItself ? entry.endedAt : entry.at,
               .outcome = entry.outcome,
               .auditId = entry.id,
-              .job = entry.job ? taskIdentity(*entry.job, commands) : QString()};
+              .job = entry.job ? taskIdentity(*entry.job, commands) : QString(),
+              .closes = entry.job ? jobsClosedBy(*entry.job) : QStringList(),
+              .run = entry.job ? entry.job->run : QString()};
     QList<Core::StepEffect> effects;
     for (const Core::JournalStep &step : entry.steps)
         effects << step.effect;
@@ -87,7 +104,8 @@ void TaskList::add(ActionRecord &record)
                     .verb = record.plan().verb,
                     .at = record.beganAt(),
                     .record = &record,
-                    .job = taskIdentity(record.plan().job, commands)};
+                    .job = taskIdentity(record.plan().job, commands),
+                    .closes = jobsClosedBy(record.plan().job) + record.plan().finishesJobs};
     // A refused attempt changed nothing, so the next attempt replaces it.
     m_tasks.removeIf([&task](const Task &earlier) {
         return earlier.outcome && earlier.outcome->kind == Core::OutcomeKind::Refused
@@ -114,7 +132,7 @@ void TaskList::onActionEnded(const ActionRecord &record)
     task->at = record.endedAt();
     task->needsAttention = isUnresolved(*outcome, effects);
     for (Task &earlier : m_tasks) {
-        if (outcome->kind == Core::OutcomeKind::Done && isSameRequest(earlier, *task))
+        if (outcome->kind == Core::OutcomeKind::Done && resolves(*task, earlier))
             earlier.needsAttention = false;
     }
     emit changed();
@@ -142,7 +160,7 @@ void TaskList::restore(const QString &cluster, const QList<Core::JournalEntry> &
         if (entry.cluster != cluster || !entry.outcome)
             continue;
         const Task task = taskOf(entry);
-        const auto isRetry = [&task](const Task &later) { return isSameRequest(task, later); };
+        const auto isRetry = [&task](const Task &later) { return resolves(later, task); };
         if (entry.outcome->kind == Core::OutcomeKind::Done)
             succeeded << task;
         else if (task.needsAttention && std::ranges::none_of(succeeded, isRetry))
@@ -244,6 +262,14 @@ std::optional<Task> TaskList::lastDone() const
     if (last == m_tasks.crend() || !last->outcome || last->outcome->kind != Core::OutcomeKind::Done)
         return std::nullopt;
     return *last;
+}
+
+bool TaskList::wasInterrupted(const QString &cluster, const QString &run) const
+{
+    return std::ranges::any_of(m_tasks, [&](const Task &task) {
+        return task.cluster == cluster && task.run == run && task.outcome
+            && task.outcome->kind == Core::OutcomeKind::Unknown;
+    });
 }
 
 std::optional<Task> TaskList::find(int id) const

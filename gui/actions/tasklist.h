@@ -28,6 +28,8 @@ struct Task {
     qint64 auditId = 0; // set for a task of an earlier session
     Core::Message foundState; // the cluster's state after an interrupted action
     QString job = {}; // identifies a plan without a verb; empty for an audit entry of 1.0
+    QStringList closes = {}; // the ids of the jobs that are over once it is done
+    QString run = {}; // set for a task of an earlier session
     bool needsAttention = false;
 };
 
@@ -53,6 +55,8 @@ public:
     QList<Task> awaitingRetry() const; // the unresolved tasks that are not running again
     std::optional<Task> lastDone() const; // the latest action of this session, if it succeeded
     std::optional<Task> find(int id) const;
+    // Whether the end of an earlier session has cut that run short.
+    bool wasInterrupted(const QString &cluster, const QString &run) const;
 
 signals:
     void changed();

@@ -4,6 +4,7 @@
 
 #include "core/model/health/jobs.h"
 #include "gui/actions/actioncenter.h"
+#include "gui/actions/actiontext.h"
 #include "gui/actions/taskline.h"
 #include "gui/actions/tasklist.h"
 #include "gui/actions/windowadvice.h"
@@ -126,7 +127,7 @@ void TaskStrip::showRunning(const Task *task)
     const StepRecord step = record.steps().value(record.step());
     TaskLine::Content content{TaskLine::Kind::Running, titleOf(*task), tr("Checking…")};
     if (record.step() >= 0) {
-        content.detail = tr("Step %1 of %2").arg(record.step() + 1).arg(steps);
+        content.detail = ActionText::positionText(record.plan(), record.step());
         content.fraction = double(record.step()) / steps;
     }
     if (step.progress) {

@@ -304,6 +304,8 @@ CardFacts cardFacts(const Core::Machine &machine, const ClusterView &view,
     facts.tone = states.hasGoneSilent(machine) ? Tone::Bad : states.toneOfMachine(machine);
     const bool isLost = states.lossOf(machine) && !Core::isConfirmedOff(machine, snapshot);
     facts.word = isLost ? CardText::tr("Lost") : cardStateText(machine, snapshot);
+    if (states.isRestarting(machine))
+        facts.word = CardText::tr("Restarting");
     facts.stale = !Core::isMachineReachable(machine);
     if (const QString since = unreachableSinceText(machine, snapshot, source); !since.isEmpty())
         facts.lines << since;

@@ -3,7 +3,6 @@
 #include "gui/setup/setupjob.h"
 
 #include "core/action/engine/planqueries.h"
-#include "core/setup/replace/nextplan.h"
 #include "core/setup/setupjob.h"
 #include "gui/actions/actioncenter.h"
 
@@ -32,10 +31,8 @@ void SetupJob::setCluster(Core::SetupChecks *checks, const Core::SnapshotPtr &sn
         disconnect(m_checks, nullptr, this, nullptr);
     m_checks = checks;
     m_record = nullptr;
-    if (checks) {
+    if (checks)
         connect(checks, &Core::SetupChecks::finished, this, &SetupJob::planNextPart);
-        connect(checks, &Core::SetupChecks::finished, this, &SetupJob::offerReplacementPlan);
-    }
     setState(State::Idle);
     followRunningAction();
 }
@@ -71,7 +68,6 @@ void SetupJob::followRunningAction()
     if (!record || record == m_record)
         return;
     m_record = record;
-    m_awaitsReplacementPlan = record->plan().job.subject == u"replace-node";
     if (!stageAfter(*record, *m_checks))
         return setState(m_state == State::Surveying ? State::Stopped : State::Idle);
     setState(State::Running);
@@ -111,38 +107,6 @@ void SetupJob::planNextPart()
                        });
 }
 
-// The banner may be about a side effect by then, such as a failed replication.
-void SetupJob::offerReplacementPlan()
-{
-    const std::optional<Core::Outcome> outcome = m_record ? m_record->outcome() : std::nullopt;
-    if (!outcome || !std::exchange(m_awaitsReplacementPlan, false))
-        return;
-    const std::optional<Core::SetupState> &state = m_checks->state();
-    if (outcome->kind != Core::OutcomeKind::Done || !state || !m_snapshot)
-        return;
-    const Core::Planner planner = Core::plannerAfterReplacementPlan(*state, *m_snapshot);
-    if (!planner)
-        return;
-    Core::completePlan(m_checks->source(), planner(*m_snapshot), this,
-                       [this, planner, turn = m_stateSerial](const Core::ActionPlan &plan) {
-                           if (turn == m_stateSerial)
-                               presentUnconfirmed(planner, plan);
-                       });
-}
-
-ActionSheet *SetupJob::presentUnconfirmed(const Core::Planner &planner,
-                                          const Core::ActionPlan &plan)
-{
-    if (!m_checks || (m_center.sheet() && m_center.sheet()->isAwaitingConfirmation()))
-        return nullptr;
-    ActionSheet *sheet = m_center.presentPlan(m_checks->profile().name, planner);
-    if (sheet) {
-        sheet->complete(plan);
-        sheet->setFocus(); // an Enter that was meant for Close must not confirm an unread plan
-    }
-    return sheet;
-}
-
 // The plan is started like any other, so the engine checks it again and logs it.
 void SetupJob::startPart(const Core::Stage &stage, const Core::ActionPlan &plan)
 {
@@ -150,7 +114,8 @@ void SetupJob::startPart(const Core::Stage &stage, const Core::ActionPlan &plan)
         return setState(State::Stopped);
     const bool isCovered = Core::jobCovers(m_record->plan(), stage, plan);
     setState(isCovered ? State::Idle : State::Unannounced);
-    ActionSheet *sheet = presentUnconfirmed(Core::jobPlanner(stage, *m_checks->spec()), plan);
+    ActionSheet *sheet = m_center.presentFollowUp(m_checks->profile().name,
+                                                  Core::jobPlanner(stage, *m_checks->spec()), plan);
     if (sheet && isCovered)
         sheet->confirm();
 }

@@ -10,12 +10,10 @@ namespace Gui
 {
 class ActionCenter;
 class ActionRecord;
-class ActionSheet;
 
 // Starts the plans that a confirmed setup plan has announced, one after the other. The job stops
 // unless the previous plan was done and verified and the next one is as announced. It also stops
-// if the user turns to another action or another cluster. Nothing is retried.
-// The plans of a node replacement are only offered, one after the other. Main thread.
+// if the user turns to another action or another cluster. Nothing is retried. Main thread.
 class SetupJob : public QObject
 {
     Q_OBJECT
@@ -35,16 +33,12 @@ private:
     void followRunningAction();
     void onActionFinished();
     void planNextPart();
-    void offerReplacementPlan();
-    // Returns null if another plan is waiting for its confirmation.
-    ActionSheet *presentUnconfirmed(const Core::Planner &planner, const Core::ActionPlan &plan);
     void startPart(const Core::Stage &stage, const Core::ActionPlan &plan);
 
     ActionCenter &m_center;
     QPointer<Core::SetupChecks> m_checks;
     Core::SnapshotPtr m_snapshot;
     QPointer<const ActionRecord> m_record; // the latest action on the cluster
-    bool m_awaitsReplacementPlan = false; // that action is a plan of a node replacement
     State m_state = State::Idle;
     quint64 m_stateSerial = 0; // changes with the state, so that late results are dropped
 };

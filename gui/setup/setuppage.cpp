@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/setup/setuppage.h"
 
+#include "core/model/health/jobs.h"
 #include "core/setup/runbook.h"
 #include "core/setup/setupjob.h"
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionfindings.h"
 #include "gui/actions/sheethost.h"
+#include "gui/actions/stagelist.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/openbox.h"
@@ -15,7 +17,6 @@
 #include "gui/setup/setupform.h"
 #include "gui/setup/setupjob.h"
 #include "gui/setup/setupstatus.h"
-#include "gui/setup/stagelist.h"
 
 #include <QKeyEvent>
 #include <QLabel>
@@ -44,6 +45,7 @@ SetupPage::SetupPage(const Theme &theme, QWidget *parent)
       m_listCard(panelCard(vbox({m_progress, m_jobStatus, {m_list, 1}}, 4)))
 {
     m_unavailable->setAlignment(Qt::AlignCenter);
+    m_list->setObjectName(u"stages"_s);
     m_progress->setObjectName(u"setupProgress"_s);
     m_jobStatus->setObjectName(u"jobStatus"_s);
     m_details = buildDetails();
@@ -300,7 +302,11 @@ void SetupPage::refresh()
     arrangeCards();
     if (!m_checks)
         return m_primary->setText(tr("Review and apply…"));
-    m_list->showStages(m_stages);
+    QList<StageRow> rows;
+    for (const Core::StageStatus &status : std::as_const(m_stages))
+        rows << StageRow{Core::rendered(status.stage->title), Core::rendered(status.report.summary),
+                         toneIcon(m_theme.colors(), stageTone(status))};
+    m_list->showStages(rows);
     refreshProgress();
     refreshState();
     refreshButtons();
@@ -390,6 +396,8 @@ void SetupPage::refreshButtons()
 void SetupPage::requestPlan(Core::StageDirection direction)
 {
     const Core::Stage &stage = *selected().stage;
+    if (Core::isReplacement(Core::jobOfStage(stage)))
+        return emit replacementRequested(stage, m_form->passwords());
     emit planRequested(direction == Core::StageDirection::Apply
                            ? Core::jobPlanner(stage, *m_checks->spec(), m_form->passwords())
                            : Core::stagePlanner(stage, direction, *m_checks->spec()));

@@ -46,6 +46,7 @@ public:
 
 signals:
     void planRequested(const Core::Planner &planner);
+    void replacementRequested(const Core::Stage &stage, const Core::BmcPasswords &passwords);
     void saveRequested(); // requests saving the edited, valid settings
 
 protected:

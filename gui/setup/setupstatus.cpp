@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/setup/setupstatus.h"
 
-#include "core/action/verbs/expectedeffects.h"
-
 #include <algorithm>
 
 namespace Gui
@@ -53,20 +51,6 @@ bool isSetupUnfinished(const Core::SetupChecks &checks)
 qsizetype failingStageCount(const Core::SetupChecks &checks)
 {
     return std::ranges::count(checks.stages(), Tone::Bad, stageTone);
-}
-
-std::function<bool(const Core::Problem &)> effectFilter(const Core::ActionPlan *running,
-                                                        const Core::ClusterSnapshot &snapshot,
-                                                        const Core::SetupChecks *checks)
-{
-    const bool formsCluster = running && !running->verb && checks && !checks->progress().isEmpty();
-    const auto effects
-        = running ? Core::expectedEffects(*running, snapshot) : Core::ExpectedEffects();
-    return [formsCluster, effects](const Core::Problem &problem) {
-        return formsCluster
-            || (problem.state != Core::VerdictState::Unknown
-                && Core::isAmongEffects(problem, effects));
-    };
 }
 
 QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages)

@@ -13,11 +13,6 @@ Tone stageTone(const Core::StageStatus &status);
 bool isSetupUnfinished(const Core::SetupChecks &checks);
 // The stages that passed earlier and no longer do.
 qsizetype failingStageCount(const Core::SetupChecks &checks);
-// Selects the problems for which the banner shows the progress of the running plan, if there is
-// one. Before the cluster exists, a stage of the setup explains all of them.
-std::function<bool(const Core::Problem &)> effectFilter(const Core::ActionPlan *running,
-                                                        const Core::ClusterSnapshot &snapshot,
-                                                        const Core::SetupChecks *checks);
 // Stages with pending work take precedence over optional stages that were skipped.
 QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages);
 // The node that this stage would rebuild and that has not joined yet; empty if there is none.

@@ -6,6 +6,7 @@
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalpanel.h"
+#include "gui/actions/sheethost.h"
 #include "gui/alerts/alertspage.h"
 #include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
@@ -19,8 +20,8 @@
 #include "gui/problems/problemwords.h"
 #include "gui/replication/curvepanel.h"
 #include "gui/replication/replicationpanel.h"
+#include "gui/setup/jobfollower.h"
 #include "gui/setup/setuppage.h"
-#include "gui/setup/setupstatus.h"
 #include "gui/tables/comparisontable.h"
 #include "gui/tables/eventmodel.h"
 #include "gui/tables/hapage.h"
@@ -29,6 +30,7 @@
 #include "gui/timeline/timeline.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/exercisepanel.h"
+#include "gui/window/bannerjob.h"
 #include "gui/window/configurations.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/inspectorcard.h"
@@ -53,9 +55,8 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_tabs(new PageTabs(clusters, *m_pages, this)),
       m_topology(*new TopologyPanel(theme, selection, this)),
       m_inspector(new Inspector(theme, this)),
-      m_inspectorCard(new InspectorCard(*m_inspector, this)),
-      m_pageRow(hbox({{vbox({m_tabs, {m_pages, 1}}, 6), 1}, m_inspectorCard}, 10)),
-      m_timeline(new Timeline(theme, this)),
+      m_inspectorCard(new InspectorCard(*m_inspector, this)), m_pageArea(new QWidget(this)),
+      m_jobs(new JobFollower(center, this)), m_timeline(new Timeline(theme, this)),
       m_replication(new ReplicationPanel(theme, selection, this)),
       m_journal(new JournalPanel(theme, this)),
       m_configurations(new Configurations(theme, center, window)),
@@ -67,7 +68,9 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_tasks(new TasksPage(theme, this)), m_alerts(new AlertsPage(theme, this)),
       m_nodes(new NodesPage(theme, selection, this))
 {
-    setLayout(vbox({m_replayBar, {vbox({m_banner, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
+    m_pageArea->setLayout(vbox({m_tabs, {m_pages, 1}}, 6));
+    QLayout *row = hbox({{m_pageArea, 1}, m_inspectorCard, &center.host()}, 10);
+    setLayout(vbox({m_replayBar, {vbox({m_banner, {row, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
     m_inspectorCard->setFixedWidth(theme.scaled(InspectorCard::standardWidth));
     m_inspectorCard->hide();
     m_second.setInterval(1000);
@@ -77,6 +80,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
     connectParts();
     connectFailover();
     connectIncidents();
+    connectJobs();
 }
 
 void ClusterPage::addPages()
@@ -105,12 +109,32 @@ void ClusterPage::addPages()
     m_pages->add(QStringLiteral("training"), panelCard(vbox({m_exercises})), m_exercises);
 }
 
-void ClusterPage::setSheet(QWidget *sheet)
+void ClusterPage::connectJobs()
 {
-    m_sheet = sheet;
-    sheet->setFixedWidth(m_theme.scaled(sheet->minimumWidth()));
-    m_pageRow->addWidget(sheet);
-    sheet->installEventFilter(this);
+    SheetHost *host = &m_center.host();
+    host->installEventFilter(this); // the inspector gives way to the sheet
+    connect(host, &SheetHost::jobPageChanged, this, [this, host] {
+        m_pageArea->setVisible(!host->isJobPage());
+        refresh();
+    });
+    connect(m_pages, &PageStack::currentChanged, this, [host] {
+        if (host->isJobPage())
+            host->sheet()->close();
+    });
+    connect(m_banner, &HealthBanner::actionRequested, this, [this] {
+        if (const ActionRecord *action = m_center.runningActionOn(m_clusters.currentName()))
+            m_center.open(*action);
+    });
+    connect(&m_center, &ActionCenter::changed, this, [this] {
+        if (m_clusters.current())
+            showVerdicts();
+    });
+    m_center.setRedirect(std::bind_front(&JobFollower::takeOver, m_jobs));
+    connect(m_setup, &SetupPage::replacementRequested, m_jobs, &JobFollower::applyStage);
+    connect(m_jobs, &JobFollower::stageRequested, this, [this](const QString &stage) {
+        m_pages->showPage(QStringLiteral("setup"));
+        m_setup->showStage(stage);
+    });
 }
 
 bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
@@ -135,7 +159,7 @@ void ClusterPage::placeInspector()
     const bool simulating = m_pages->current() == PageStack::overviewId && m_topology.isWhatIf();
     const bool showsInspector = selected == SubjectKind::Verdict || simulating
         || (selected != SubjectKind::Nothing && page.inspects);
-    m_inspectorCard->setVisible(showsInspector && (!m_sheet || m_sheet->isHidden()));
+    m_inspectorCard->setVisible(showsInspector && m_center.host().isHidden());
 }
 
 void ClusterPage::addTable(const Panel &panel)
@@ -204,6 +228,7 @@ void ClusterPage::refresh()
     m_problems->setCluster(cluster ? cluster->nameInCommands() : QString(),
                            cluster ? cluster->source : nullptr);
     m_setup->show(cluster ? cluster->setup() : nullptr, cluster ? cluster->view.snapshot : nullptr);
+    m_jobs->setCluster(m_clusters.currentName(), cluster ? cluster->setup() : nullptr);
     m_alerts->setChecks(cluster ? cluster->setupChecks : nullptr);
     if (!cluster) {
         m_replication->clear();
@@ -246,19 +271,34 @@ void ClusterPage::showVerdicts()
         summary.nextFailure = {.headline = progress};
     }
     m_banner->show(summary);
-    std::optional<Core::TrackedProblem> &leading = summary.banner;
+    showBanner(summary.banner, !progress.isEmpty());
+}
+
+void ClusterPage::showBanner(std::optional<Core::TrackedProblem> leading, bool isBeingSetUp)
+{
+    const OpenCluster &cluster = *m_clusters.current();
+    const Core::ClusterSnapshot &snapshot = *cluster.view.snapshot;
+    const Core::Problems &problems = cluster.view.health.problems;
+    const ActionRecord *action = m_center.runningActionOn(cluster.name);
+    const std::optional<BannerJob> running = runningJobOf(m_center, cluster.name, snapshot);
+    if (running) // before the cluster exists, a stage of the setup explains every problem
+        leading = isBeingSetUp ? std::nullopt : problemAboveJob(*running, leading, problems);
+    else if (action && explainsBanner(action->plan(), leading, cluster.view))
+        return m_banner->showProgress(*action);
     if (leading)
         insertClusterName(leading->problem, cluster.nameInCommands());
-    const ActionRecord *action = m_center.runningActionOn(cluster.name);
-    const auto isEffect
-        = effectFilter(action ? &action->plan() : nullptr, *cluster.view.snapshot, cluster.setup());
-    if (leading ? isEffect(leading->problem)
-                : std::ranges::any_of(cluster.view.health.problems, isEffect))
-        m_banner->showProgress(*action);
-    else
+    const bool isOnJobPage = m_center.host().isJobPage();
+    if (leading || !running) {
+        const bool reminds = !cluster.source->replay() && !isOnJobPage;
         m_banner->showProblem(leading,
-                              cluster.source->replay() ? IncidentReminder()
-                                                       : makeIncidentReminder(cluster.monitor));
+                              reminds ? makeIncidentReminder(cluster.monitor) : IncidentReminder());
+    } else if (!action) {
+        m_banner->showJob(running->job, m_center.wasInterrupted(cluster.name, running->job));
+    } else if (isOnJobPage && m_center.sheet()->record() == action) {
+        m_banner->showProblem(std::nullopt, {});
+    } else {
+        m_banner->showProgress(*action);
+    }
 }
 
 // Updates the values that change with time alone.

@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/monitor/clustermonitor.h"
 #include "gui/base/subject.h"
 #include "gui/window/pagestack.h"
 
 #include <QTimer>
-
-class QHBoxLayout;
 
 namespace Gui
 {
@@ -23,6 +22,7 @@ class HealthBanner;
 class IncidentsPage;
 class Inspector;
 class InspectorCard;
+class JobFollower;
 class JournalPanel;
 class NodesPage;
 class OpenClusters;
@@ -53,9 +53,6 @@ public:
     void retranslate();
     void updatePageTitles(); // of detached pages, which name their cluster
 
-    // Places the sheet beside the page. The inspector is hidden while the sheet is visible.
-    void setSheet(QWidget *sheet);
-
     PageStack &pages() const { return *m_pages; }
     PageTabs &tabs() const { return *m_tabs; }
     TopologyPanel &topology() const { return m_topology; }
@@ -72,6 +69,7 @@ public:
     void showTask(const QString &upid); // opens the Tasks page with the task's log
     NodesPage &nodes() const { return *m_nodes; }
     SetupPage &setup() const { return *m_setup; }
+    JobFollower &jobs() const { return *m_jobs; }
     AlertsPage &alerts() const { return *m_alerts; }
 
 signals:
@@ -90,6 +88,8 @@ private:
     void connectParts();
     void updateTableNames();
     void showVerdicts();
+    void showBanner(std::optional<Core::TrackedProblem> leading, bool isBeingSetUp);
+    void connectJobs();
     void showNodes();
 
     void refreshAges();
@@ -109,8 +109,8 @@ private:
     TopologyPanel &m_topology;
     Inspector *m_inspector;
     InspectorCard *m_inspectorCard;
-    QHBoxLayout *m_pageRow;
-    QWidget *m_sheet = nullptr;
+    QWidget *m_pageArea; // hidden while the job page takes its place
+    JobFollower *m_jobs;
     Timeline *m_timeline;
     ReplicationPanel *m_replication;
     EventModel *m_events = nullptr;

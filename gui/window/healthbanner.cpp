@@ -2,10 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/healthbanner.h"
 
+#include "core/base/shortlist.h"
+#include "core/model/health/jobs.h"
+#include "core/plan/jobstages.h"
 #include "gui/actions/actionrecord.h"
+#include "gui/actions/actiontext.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
+#include "gui/base/words.h"
 #include "gui/problems/problemwords.h"
 #include "gui/window/verdictcell.h"
 
@@ -48,7 +53,10 @@ HealthBanner::HealthBanner(const Theme &theme, QWidget *parent)
             emit acknowledged(QStringList(m_reminder.ids));
     });
     connect(m_details, &QPushButton::clicked, this, [this] {
-        emit detailsRequested(m_leading ? m_leading->incident : m_reminder.ids.value(0));
+        if (m_showsProgress)
+            emit actionRequested();
+        else
+            emit detailsRequested(m_leading ? m_leading->incident : m_reminder.ids.value(0));
     });
     for (int i = 0; i < 3; ++i) {
         m_cells[i] = new VerdictCell(theme, this);
@@ -91,16 +99,34 @@ void HealthBanner::showProblem(const std::optional<Core::TrackedProblem> &leadin
 void HealthBanner::showProgress(const ActionRecord &action)
 {
     const Core::ActionPlan &plan = action.plan();
-    const auto step = size_t(std::max(action.step(), 0));
+    const int step = std::max(action.step(), 0);
+    QStringList parts{ActionText::positionText(plan, step)};
+    if (size_t(step) < plan.steps.size())
+        parts << Core::rendered(Core::withShortLists(plan.steps[size_t(step)].info.title));
+    if (const StepRecord record = action.steps().value(step);
+        record.progress && record.progress->fraction)
+        parts << Core::rendered(record.progress->text);
+    m_showsProgress = true;
+    m_remedy->hide();
+    m_details->setText(tr("Show the job"));
+    m_details->setVisible(Core::isStagedJob(plan));
+    m_notice->show(Tone::Neutral, tr("In progress: %1").arg(Core::rendered(plan.title)),
+                   shortenedForBanner(Words::joined(parts)));
+}
+
+void HealthBanner::showJob(const Core::Job &job, bool wasInterrupted)
+{
+    const QString title = Core::rendered(Core::jobTitle(job));
     m_showsProgress = true;
     m_remedy->hide();
     m_details->hide();
-    m_notice->show(Tone::Neutral, tr("In progress: %1").arg(Core::rendered(plan.title)),
-                   tr("Step %1 of %2: %3")
-                       .arg(step + 1)
-                       .arg(plan.steps.size())
-                       .arg(step < plan.steps.size() ? Core::rendered(plan.steps[step].info.title)
-                                                     : QString()));
+    if (wasInterrupted)
+        m_notice->show(
+            Tone::Neutral, tr("Interrupted: %1").arg(title),
+            tr("Its lock on the nodes expires in about a minute. You can then resume it."));
+    else
+        m_notice->show(Tone::Neutral, tr("In progress: %1").arg(title),
+                       shortenedForBanner(Core::rendered(Core::jobStatusText(job))));
 }
 
 void HealthBanner::updateNotice()

@@ -31,6 +31,8 @@ public:
                      const IncidentReminder &reminder);
     // Replaces a problem that is an expected effect of the action.
     void showProgress(const ActionRecord &action);
+    // A job that this window is not running. If it was interrupted, only its lease is left.
+    void showJob(const Core::Job &job, bool wasInterrupted);
     const ActionNotice &incident() const { return *m_notice; }
     // Makes a click on the Data verdict open the split-brain repair.
     void setRepairAvailable(bool offered);
@@ -41,6 +43,7 @@ signals:
     void problemFixRequested(const Core::Problem &problem);
     void acknowledged(const QStringList &ids);
     void detailsRequested(const QString &id);
+    void actionRequested(); // the one whose progress is shown
 
 private:
     void updateNotice();

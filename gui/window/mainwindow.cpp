@@ -85,7 +85,6 @@ void MainWindow::buildFrame()
     auto *center = new QWidget(this);
     center->setObjectName(QStringLiteral("center"));
     center->setLayout(vbox({{hbox({m_sidebar, {m_pages, 1}}, 0), 1}, m_connections}, 0));
-    m_page->setSheet(&m_center->host());
     m_page->setup().setActionCenter(*m_center);
     m_connections->setTasks(new TaskStrip(m_theme, *m_center));
     setCentralWidget(center);

@@ -10,7 +10,7 @@ if(BUILD_GUI)
     binome_test_folder(windowlab PRECOMPILED binome_gui LIBS binome_app binome_translations PkgConfig::LIBSSH Threads::Threads
         SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 1200
         LABELS windowlab live ENVIRONMENT QT_QPA_PLATFORM=offscreen
-        EXTENDED tst_commissioning tst_wander)
+        EXTENDED tst_commissioning tst_jobsonlab tst_wander)
     if(BINOME_SANITIZE)
         target_compile_definitions(windowlab_tests PRIVATE BINOME_SANITIZED)
     endif()

@@ -29,7 +29,13 @@ public:
     // Starts the lab and waits until its state is known. On failure, see lab().lastOutput().
     bool up(int bootSeconds = 20, int speed = 10)
     {
-        if (!m_lab.up(bootSeconds, speed))
+        return m_lab.started(bootSeconds, speed) && open();
+    }
+
+    // Opens a session and its window on a lab that is running.
+    bool open()
+    {
+        if (!m_lab.open())
             return false;
         m_source = std::make_unique<Gui::StoreSource>(m_lab.session().store(),
                                                       m_lab.session().monitor(), m_clock);
@@ -40,6 +46,14 @@ public:
         m_window->show();
         return m_lab.settled();
     }
+    // Leaves a running action as a crash would, and the lab running.
+    void close()
+    {
+        m_window.reset();
+        m_source.reset();
+        m_lab.close();
+    }
+
     OpenLab &lab() { return m_lab; }
     Gui::MainWindow &window() { return *m_window; }
 

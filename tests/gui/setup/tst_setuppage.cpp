@@ -279,21 +279,36 @@ private slots:
         QTRY_VERIFY(steps->y() < desk.part<QLabel>("planTables").y());
     }
 
-    void creatingTheClusterAndTestingAFenceRaiseNoAlarm()
+    void testingAFenceRaisesNoAlarm()
+    {
+        Core::ActionPlan test{.job = {Core::JobKind::Setup}};
+        test.changes.nodes.insert(SetupSample::n2, Core::NodeChange::Joins);
+        BannerJob running{{.intent = test.job, .step = 0}};
+        running.job.intent.effects = Core::expectedEffects(test, Core::withDetectedStack({}));
+        const auto takesBanner = [&running](Core::ProblemKind kind, const QString &subject) {
+            const Core::Problem problem{
+                .kind = kind, .subject = subject, .state = Core::VerdictState::Bad};
+            return problemAboveJob(running, std::nullopt, {problem}).has_value();
+        };
+        QVERIFY(takesBanner(Core::ProblemKind::QuorumLost, {}));
+        QVERIFY(!takesBanner(Core::ProblemKind::NodeLost, u"n2"_s));
+        QVERIFY(takesBanner(Core::ProblemKind::NodeLost, u"n1"_s));
+    }
+
+    void creatingTheClusterOwnsTheBanner()
     {
         SetupDesk desk("installed");
-        const Core::Problem noQuorum{.kind = Core::ProblemKind::QuorumLost};
-        Core::ActionPlan test{.job = {Core::JobKind::Setup}};
-        const auto isEffect = [&](const Core::Problem &problem) {
-            return effectFilter(&test, Core::withDetectedStack({}), &desk.checks)(problem);
-        };
-        QVERIFY(isEffect(noQuorum));
-        desk.machines.moment = "cluster";
-        desk.check();
-        test.changes.nodes.insert(SetupSample::n2, Core::NodeChange::Joins);
-        QVERIFY(!isEffect(noQuorum));
-        QVERIFY(isEffect({.kind = Core::ProblemKind::NodeLost, .subject = u"n2"_s}));
-        QVERIFY(!isEffect({.kind = Core::ProblemKind::NodeLost, .subject = u"n1"_s}));
+        desk.window.actionCenter()
+            .presentPlan(u"bare"_s,
+                         [](const Core::ClusterSnapshot &) {
+                             Core::ActionPlan plan = FakeAction::safe();
+                             plan.job = {Core::JobKind::Setup};
+                             return plan;
+                         })
+            ->confirm();
+        desk.source.publish(SampleCluster::disagreeing());
+        QTRY_COMPARE(desk.window.page().banner().incident().headline(),
+                     u"In progress: Pause the resync of r1"_s);
     }
 
     void theQuorumServerIsOfferedForTheWatcher()
@@ -335,4 +350,9 @@ private slots:
 };
 
 BINOME_TEST(TstSetupPage)
+#include "core/action/verbs/expectedeffects.h"
+#include "gui/base/actionnotice.h"
+#include "gui/window/bannerjob.h"
+#include "gui/window/healthbanner.h"
+#include "tests/gui/fakeaction.h"
 #include "tst_setuppage.moc"

@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/setup/stagelist.h"
+#include "gui/actions/stagelist.h"
 
+#include "gui/actions/actiontext.h"
 #include "gui/base/theme.h"
-#include "gui/setup/setupstatus.h"
+#include "gui/base/words.h"
 
 #include <QPainter>
 #include <QStyledItemDelegate>
@@ -64,9 +65,8 @@ private:
 };
 } // namespace
 
-StageList::StageList(const Theme &theme) : m_theme(theme)
+StageList::StageList(const Theme &theme)
 {
-    setObjectName(QStringLiteral("stages"));
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(new StageDelegate(theme, this));
@@ -82,13 +82,15 @@ void StageList::setCount(qsizetype stages)
     setCurrentRow(std::max(0, currentRow()));
 }
 
-void StageList::showStages(const QList<Core::StageStatus> &stages)
+void StageList::showStages(const QList<StageRow> &stages)
 {
     for (int row = 0; row < count(); ++row) {
-        const Core::StageStatus &status = stages[row];
-        item(row)->setText(Core::rendered(status.stage->title) + u'\n'
-                           + Core::rendered(status.report.summary));
-        item(row)->setIcon(toneIcon(m_theme.colors(), stageTone(status)));
+        const StageRow &stage = stages[row];
+        item(row)->setText(stage.title + u'\n' + stage.detail);
+        item(row)->setIcon(stage.icon);
+        item(row)->setToolTip(ActionText::plainToolTip(stage.detail));
+        item(row)->setData(Qt::AccessibleTextRole,
+                           Words::joined({stage.title, stage.state, stage.detail}));
     }
 }
 } // namespace Gui

@@ -2,24 +2,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/setup/setupchecks.h"
-
 #include <QListWidget>
 
 namespace Gui
 {
 class Theme;
 
-// The stages of the setup, each with its title above its state.
+struct StageRow {
+    QString title;
+    QString detail;
+    QIcon icon;
+    QString state = {}; // for a screen reader, if only the icon shows it
+};
+
+// The stages of the setup or of a job, each with its title above its state.
 class StageList : public QListWidget
 {
 public:
     explicit StageList(const Theme &theme);
 
     void setCount(qsizetype stages); // keeps a row selected, and emits no signal
-    void showStages(const QList<Core::StageStatus> &stages); // one for each row
-
-private:
-    const Theme &m_theme;
+    void showStages(const QList<StageRow> &stages); // one for each row
 };
 } // namespace Gui
