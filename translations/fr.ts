@@ -7015,6 +7015,7 @@
     </message>
     <message>
         <source>Not a DRBD action</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Cette action ne concerne pas DRBD</translation>
     </message>
     <message>

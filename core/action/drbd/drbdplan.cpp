@@ -65,26 +65,22 @@ ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot)
     draft.plan.touches = {verb.node};
     if (!draft.peer().isEmpty())
         draft.plan.touches << draft.peer();
-    const DrbdVerbPlanner *planner = rowOf(verb.kind, planners);
-    if (!planner) {
-        draft.block("drbd.verb", Message::tr("Not a DRBD action"));
-        return draft.plan;
-    }
+    const DrbdVerbPlanner &planner = *rowOf(verb.kind, planners);
     draft.plan.title = verb.kind == VerbKind::SetRate
         ? rateTitle(verb)
-        : message(planner->title, {verb.resource.text(), verb.node.text()});
+        : message(planner.title, {verb.resource.text(), verb.node.text()});
     if (!draft.pair.trouble.isEmpty()) {
         draft.find(Severity::Blocker, "drbd.unknown", draft.pair.trouble);
         return draft.plan;
     }
-    if (!planner->ofVolumes && withoutVolume(verb.resource) != verb.resource) {
+    if (!planner.ofVolumes && withoutVolume(verb.resource) != verb.resource) {
         draft.block("drbd.volume",
                     Message::tr("This action affects all volumes of %1. Run it on %1",
                                 {withoutVolume(verb.resource).text()}));
         return draft.plan;
     }
     draft.use = resourceUseOf(snapshot, draft.pair);
-    planner->plan(draft);
+    planner.plan(draft);
     return draft.plan;
 }
 

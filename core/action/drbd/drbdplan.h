@@ -10,6 +10,6 @@ bool isDrbdPlanVerb(VerbKind kind);
 
 // Plans any verb of one DRBD resource (Connect to SetRate) on verb.node. Pure: no I/O, no clock,
 // any thread. An unknown state blocks the plan, since DRBD's own refusal may come too late. SetRate
-// with a rate of 0 restores the configured rate. Any other verb gives a blocked plan.
+// with a rate of 0 restores the configured rate. No other verb is allowed.
 ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

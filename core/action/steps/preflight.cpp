@@ -26,7 +26,20 @@ DiskState peerDisk(const DrbdResource &side)
 }
 
 // Classifies the node's copy against its peer's. Each side's report of its own disk is preferred.
-Copy classifyReplicaOn(const NodeName &node, const ReplicationView &view)
+// The last report of a peer that no longer shows DRBD is no proof, unless `node` confirms it.
+bool isPeerCopyUnproven(const NodeName &node, const ReplicationView &view,
+                        const ClusterSnapshot &snapshot)
+{
+    const Machine &peer = machineOf(snapshot, peerOf(snapshot, node));
+    if (!isMachineReachable(peer) || !peer.drbd.error)
+        return false;
+    const auto side = view.sides.constFind(node);
+    return side == view.sides.cend() || !freshFact(snapshot, node, &Machine::drbd)
+        || peerDisk(*side) != DiskState::UpToDate;
+}
+
+Copy classifyReplicaOn(const NodeName &node, const ReplicationView &view,
+                       const ClusterSnapshot &snapshot)
 {
     const auto localSide = view.sides.constFind(node);
     const DrbdResource *other = nullptr;
@@ -43,7 +56,9 @@ Copy classifyReplicaOn(const NodeName &node, const ReplicationView &view)
     if (there != DiskState::UpToDate)
         return here == DiskState::UpToDate || localSide == view.sides.cend() ? Copy::Only
                                                                              : Copy::Safe;
-    return isConnected(connectionOf(other ? *other : *localSide)) ? Copy::Safe : Copy::Apart;
+    if (!isConnected(connectionOf(other ? *other : *localSide)))
+        return Copy::Apart;
+    return isPeerCopyUnproven(node, view, snapshot) ? Copy::NotKnown : Copy::Safe;
 }
 } // namespace
 
@@ -125,7 +140,7 @@ void checkReplicasBeforeNodeLoss(ActionPlan &plan, const NodeName &node,
 {
     warnOfBootWithoutCopy(plan, node, snapshot);
     for (const ReplicationView &view : replicationOf(snapshot)) {
-        switch (classifyReplicaOn(node, view)) {
+        switch (classifyReplicaOn(node, view, snapshot)) {
         case Copy::Safe:
             break;
         case Copy::Only:

@@ -357,6 +357,8 @@ ActionPlan planReplicationPause(const Verb &verb, const ClusterSnapshot &snapsho
     addReplicationPause(draft);
     if (!guestsThatHaMayMoveTo(verb.node, snapshot).isEmpty())
         draft.add(pauseFailbackStep(peer, verb.node));
+    if (draft.plan.blocked())
+        return draft.finishPlan();
     if (draft.plan.steps.empty())
         draft.block(
             "replicate.nothing",

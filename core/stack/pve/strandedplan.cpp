@@ -192,27 +192,28 @@ ActionPlan planMoveToDisks(const Verb &verb, const StrandedGuest &stranded,
 
 Step returnToDisksStep(const GuestView &guest, const NodeName &holder)
 {
-    const auto planReturn = [id = guest.id, holder](const ClusterSnapshot &now) {
+    const Message title = Message::tr("Take over %1 on %2", {guestName(guest), holder.text()});
+    const auto planReturn = [id = guest.id, holder, title](const ClusterSnapshot &now) {
         const Verb verb{.kind = VerbKind::TakeOverGuest, .vmid = id};
         const std::optional<GuestView> found = guestWithId(id, now);
         const auto stranded = found ? strandedGuestOf(*found, now) : std::nullopt;
         if (stranded && stranded->holder == holder && !stranded->mayHaveLostWrites)
             return planMoveToDisks(verb, *stranded, now);
-        ActionPlan plan = planFor(verb, now);
+        ActionPlan plan = planFor(verb, now, title);
         block(plan, "takeover.changed",
               Message::tr("the disks of %1 have changed", {QString::number(id)}));
         return plan;
     };
-    return selfVerifyingStep(
-        {.title = Message::tr("Take over %1 on %2", {guestName(guest), holder.text()}),
-         .copies = CopyEffects::none(),
-         .preview = u"binomectl guest CLUSTER take-over %1"_s.arg(guest.id),
-         .timeout = 13h,
-         .isSkippable = true},
-        [planReturn, id = guest.id](Shell &shell) {
-            // Each start of HA waits five minutes for a missing volume.
-            return awaitConditionWithin(shell, std::bind_front(checkHaHasGivenUp, id), 30min)
-                .and_then([&] { return runNested(shell, planReturn); });
-        });
+    return selfVerifyingStep({.title = title,
+                              .copies = CopyEffects::none(),
+                              .preview = u"binomectl guest CLUSTER take-over %1"_s.arg(guest.id),
+                              .timeout = 13h,
+                              .isSkippable = true},
+                             [planReturn, id = guest.id](Shell &shell) {
+                                 // Each start of HA waits five minutes for a missing volume.
+                                 return awaitConditionWithin(
+                                            shell, std::bind_front(checkHaHasGivenUp, id), 30min)
+                                     .and_then([&] { return runNested(shell, planReturn); });
+                             });
 }
 } // namespace Core

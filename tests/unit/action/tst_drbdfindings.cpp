@@ -319,7 +319,6 @@ private slots:
     void unknownStateBlocks_data();
     void unknownStateBlocks();
     void aSplitBrainIsNotConnected();
-    void aNonDrbdVerbIsBlocked();
 };
 
 void TstDrbdFindings::reportsTheExpectedFinding_data()
@@ -388,11 +387,6 @@ void TstDrbdFindings::aSplitBrainIsNotConnected()
     const ActionPlan plan = planDrbd(verb(VerbKind::Connect), s);
     QVERIFY2(has(plan, Severity::Blocker, "drbd.splitbrain"), dumpPlan(plan).constData());
     QCOMPARE(plan.findings.first().evidence.first().probe.text(), QStringLiteral("drbd-log"));
-}
-
-void TstDrbdFindings::aNonDrbdVerbIsBlocked()
-{
-    QVERIFY(planDrbd(verb(VerbKind::Fence), drbdCluster()).blocked());
 }
 
 BINOME_TEST(TstDrbdFindings)
