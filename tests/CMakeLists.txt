@@ -110,7 +110,6 @@ function(binome_test_folder folder)
             add_dependencies(short_tests ${program})
             if(folder IN_LIST recorded_folders)
                 list(APPEND environment BINOME_RAISED=${records}/${folder}.${name}.tsv)
-                set_property(GLOBAL APPEND PROPERTY BINOME_RECORDED_TESTS ${folder}.${name})
                 set_property(GLOBAL APPEND_STRING PROPERTY BINOME_RECORDED_CLASSES
                     "${folder}.${name}\t$<TARGET_FILE:${program}>\t${name}\n")
             endif()

@@ -9,6 +9,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -76,7 +77,9 @@ class TestClass:
             return False
 
     def has_run(self) -> bool:
-        return self.record.exists() and self.record.stat().st_mtime >= self.program.stat().st_mtime
+        if not self.record.exists() or not self.program.exists():
+            return False
+        return self.record.stat().st_mtime >= self.program.stat().st_mtime
 
     def lines(self) -> list[list[str]]:
         return [line.split("\t") for line in self.record.read_text().splitlines()] if self.record.exists() else []
@@ -144,11 +147,11 @@ def witness(blocker: str, classes: list[TestClass], passes: dict[tuple[TestClass
 def disable(classes: list[TestClass], blockers: list[str]) -> bool:
     passes: dict[tuple[TestClass, str], bool] = {}
     unnoticed = []
-    for blocker in blockers:
-        test = witness(blocker, classes, passes)
-        print(f"{blocker}: {test or 'NOT MISSED'}", flush=True)
-        if not test:
-            unnoticed.append(blocker)
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        for blocker, test in zip(blockers, pool.map(lambda name: witness(name, classes, passes), blockers)):
+            print(f"{blocker}: {test or 'NOT MISSED'}", flush=True)
+            if not test:
+                unnoticed.append(blocker)
     print(f"{len(unnoticed)} of {len(blockers)} blockers can be disabled without a failure:", *unnoticed)
     return not unnoticed
 

@@ -5,6 +5,7 @@
 #include "core/stack/pve/zfsdisksurvey.h"
 #include "core/stack/stacks.h"
 #include "tests/testmain.h"
+#include "tests/unit/blockerrows.h"
 #include "tests/unit/probedpair.h"
 
 using namespace Core;
@@ -155,6 +156,17 @@ private slots:
         const QString refusal = logText(plan.findings.first().text);
         QVERIFY2(refusal.contains(reason), qPrintable(refusal));
     }
+
+    void aMissingDiskIsRefused_data()
+    {
+        addBlockerColumns();
+        DegradedNode node;
+        const QByteArray blank = candidate("sdc", blankDisk);
+        const ActionPlan allowed = node.planWith(blank);
+        addBlockerRow("disk.new", "none is installed", allowed, node.planWith({}));
+        addBlockerRow("disk.new", "a wrong serial number", allowed, node.planWith(blank, u"Sx"_s));
+    }
+    void aMissingDiskIsRefused() { verifyBlockerRow(); }
 
     void aDiskIsNeverGuessed_data()
     {
