@@ -132,6 +132,11 @@ endforeach()
 
 get_property(classes GLOBAL PROPERTY BINOME_RECORDED_CLASSES)
 file(GENERATE OUTPUT ${records}/classes.txt CONTENT "${classes}")
+if(NOT WIN32)
+    add_test(NAME raised.everything COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/raised/raised.py check ${CMAKE_BINARY_DIR})
+    # The cost makes it start last. With DEPENDS, ctest would start the short tests before the longest ones.
+    set_tests_properties(raised.everything PROPERTIES LABELS raised RUN_SERIAL ON COST -1 TIMEOUT 3600)
+endif()
 
 # ctest starts the longest tests first, by the durations that it has recorded. A new build has none.
 set(recorded ${CMAKE_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)
