@@ -146,8 +146,8 @@ private slots:
     {
         ClusterSnapshot now = ZfsPair().snapshot();
         now.machines[pve2].pveReplicationRuns = {};
-        for (Machine &machine : now.machines)
-            machine.guestStorage = {};
+        for (Machine &node : now.machines)
+            node.guestStorage = {};
         QCOMPARE(blockersOf(nodePlanOf(VerbKind::PauseReplication, pve1, now)),
                  u"replicate.unknown"_s);
     }
