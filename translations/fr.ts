@@ -29595,6 +29595,10 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <source>Age of the oldest replica: %1</source>
         <translation>Âge du réplica le plus ancien&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>%1 is restarting</source>
+        <translation>%1 redémarre</translation>
+    </message>
 </context>
 <context>
     <name>Gui::LinkStatsFacts</name>

@@ -126,7 +126,7 @@ Tone SubjectStates::toneOfResource(const ReplicationView &resource) const
 
 bool SubjectStates::isRestarting(const Machine &node) const
 {
-    return node.name == m_restarting;
+    return !m_restarting.isEmpty() && node.name == m_restarting;
 }
 
 const Problem *SubjectStates::lossOf(const Machine &node) const

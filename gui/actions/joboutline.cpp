@@ -7,6 +7,7 @@
 #include "gui/actions/actionsheet.h"
 #include "gui/actions/actiontext.h"
 #include "gui/actions/stagelist.h"
+#include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"
 
@@ -98,6 +99,7 @@ JobOutline::JobOutline(const Theme &theme, QWidget *parent)
     setFixedWidth(theme.scaled(jobOutlineWidth));
     m_list->setObjectName(QStringLiteral("jobStages"));
     setLayout(vbox({vbox({m_title, m_cluster}, 2, {8, 4, 8, 0}), {m_list, 1}}, 8, {8, 8, 8, 8}));
+    whenLanguageChanges(this, [this] { m_list->setAccessibleName(tr("Stages of the job")); });
     connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) {
         if (m_sheet)
             m_sheet->showStage(row - int(m_sheet->earlierStages().size()));
@@ -120,7 +122,6 @@ void JobOutline::refresh()
     const ActionRecord *record = m_sheet->record();
     m_title->setText(jobName(plan.job));
     m_cluster->setText(tr("Cluster %1").arg(m_sheet->cluster()));
-    m_list->setAccessibleName(tr("Stages of the job"));
     QList<StageRow> rows;
     for (const Core::Message &title : m_sheet->earlierStages())
         rows << StageRow{Core::rendered(title), tr("Done"), toneIcon(m_theme.colors(), Tone::Ok)};

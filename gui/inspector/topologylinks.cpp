@@ -157,6 +157,20 @@ QList<LinkFacts> replicaLinks(const ClusterView &view)
     }
     return links;
 }
+
+// The link is down because a job reboots one of its ends, which is not a fault of the link.
+void excusePlannedRestart(LinkFacts &link, const Core::SubjectStates &states,
+                          const ClusterView &view)
+{
+    for (const Core::NodeName &node : {link.a, link.b}) {
+        if (link.kind == Core::LinkKind::Ipmi || link.tone != Tone::Bad
+            || !states.isRestarting(Core::machineOf(*view.snapshot, node)))
+            continue;
+        link.tone = link.toneA = link.toneB = Tone::Warning;
+        if (link.kind == Core::LinkKind::ClusterNetwork)
+            link.label = TopologyLinkText::tr("%1 is restarting").arg(node.text());
+    }
+}
 } // namespace
 
 QList<LinkFacts> topologyLinks(const ClusterView &view)
@@ -165,6 +179,7 @@ QList<LinkFacts> topologyLinks(const ClusterView &view)
     const QMap<int, Core::CorosyncLink> corosync = corosyncLinksByNumber(*view.snapshot);
     QList<LinkFacts> links;
     for (LinkFacts link : allLinks(view)) {
+        excusePlannedRestart(link, states, view);
         if (link.kind == Core::LinkKind::ClusterNetwork && corosync.size() > 1) {
             for (const Core::CorosyncLink &numbered : corosync)
                 links << corosyncLinkFacts(link, numbered, view.health.problems);

@@ -6,6 +6,8 @@
 #include "gui/timeline/timelinecard.h"
 #include "gui/topology/topologypanel.h"
 
+#include <QLayout>
+
 #include <algorithm>
 
 namespace Gui
@@ -39,6 +41,7 @@ void OverviewPage::shareHeight()
         if (m_topology.showsAllGuestsAt(size() - QSize(0, timeline + overviewSpacing))) {
             m_timelineCard->setFixedHeight(timeline);
             m_timelineCard->show();
+            layout()->activate(); // or the next frame would have a gap, and hide guests
             return;
         }
     }

@@ -186,6 +186,8 @@ private slots:
         QCOMPARE(planned.cardOfNode2().word, u"Restarting"_s);
         QCOMPARE(planned.cardOfNode2().tone, Tone::Warning);
         QCOMPARE(planned.banner(), u"In progress: Update both nodes"_s);
+        for (const LinkFacts &link : topologyLinks(planned.source.monitor().view()))
+            QVERIFY2(link.tone != Tone::Bad, qPrintable(link.label));
         JobPageDesk unplanned(withRunningUpdate(SampleCluster::fencedNode2(), u"node1"_s));
         QCOMPARE(unplanned.cardOfNode2().tone, Tone::Bad);
         QVERIFY2(unplanned.banner().contains(u"node2"), qPrintable(unplanned.banner()));
@@ -214,4 +216,5 @@ private slots:
 };
 
 BINOME_TEST(TstJobPage)
+#include "gui/inspector/topologylinks.h"
 #include "tst_jobpage.moc"
