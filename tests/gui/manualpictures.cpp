@@ -2,9 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/gui/manualpictures.h"
 
+#include "core/action/drbd/drbdsteps.h"
+#include "core/action/node/restoreplan.h"
 #include "core/incidents/incidentstore.h"
+#include "core/model/facts/firstof.h"
+#include "core/plan/jobstages.h"
 #include "core/setup/setupchecks.h"
+#include "core/stack/stacks.h"
 #include "core/store/journal.h"
+#include "gui/actions/actioncenter.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/help/manual.h"
@@ -289,6 +295,39 @@ void paintFrontPage(Gui::Theme &theme, const QDir &folder)
     picture.save(folder.filePath(QStringLiteral("../overview.png")), "PNG", 0);
 }
 
+// A restoration that has reached the resync.
+void paintJob(Gui::Theme &theme, const QDir &folder)
+{
+    Measured<SampleCluster::Source> source(completed(SampleCluster::fencedNode2()));
+    FakeAction::Source actions;
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("pve-ha"), source, &actions);
+    window.resize(1280, 640);
+    window.show();
+    const Core::Verb restore{
+        .kind = Core::VerbKind::RestoreNode, .node = SampleCluster::node(2), .moreGuests = {101}};
+    Gui::ActionSheet &sheet = *window.actionCenter().presentPlan(
+        QStringLiteral("pve-ha"), std::bind_front(Core::planVerb, restore));
+    sheet.confirm();
+    if (!actions.feed)
+        qFatal("The job did not start: %s", qUtf8Printable(sheet.disabledReason()));
+    const Core::ClusterSnapshot resyncing = SampleCluster::resyncing();
+    measure(source, resyncing);
+    const QList<Core::JobStage> stages = Core::stagesOf(sheet.plan());
+    const int copy
+        = firstWith(stages, &Core::JobStage::title, Core::dataCopyStage(restore.node))->lastStep;
+    for (int step = 0; step <= copy; ++step) {
+        emit actions.feed->stepBegan(step);
+        if (step < copy)
+            emit actions.feed->stepEnded(step);
+    }
+    emit actions.feed->progressed(
+        copy,
+        Core::progressOf(
+            Core::replicationOf(resyncing).first().sync.value_or(Core::SyncProgress())));
+    save(window, folder, QStringLiteral("job"));
+}
+
 struct FailureScene {
     const char *chapter;
     Core::ClusterSnapshot before;
@@ -326,6 +365,7 @@ void paintManual(Gui::Theme &theme, const QDir &folder)
                   .after = SampleCluster::fencedNode2()});
     paintIncidentsPage(theme, folder);
     paintResync(theme, folder);
+    paintJob(theme, folder);
     paintConfigurationChange(theme, folder);
     paintSetup(theme, folder);
     paintPanels(theme, folder);
