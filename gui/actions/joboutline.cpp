@@ -81,7 +81,9 @@ StageRow jobStageRow(const Core::JobStage &stage, const ActionSheet &sheet, cons
         std::chrono::milliseconds took{0};
         for (int done = stage.firstStep; done <= stage.lastStep; ++done)
             took += record->elapsed(done);
-        row.detail = JobOutline::tr("Done in %1").arg(Core::durationText(took));
+        row.detail = took < std::chrono::seconds(1)
+            ? JobOutline::tr("Done")
+            : JobOutline::tr("Done in %1").arg(Core::durationText(took));
     } else if (state == StepState::Skipped) {
         row.detail = row.state = JobOutline::tr("Not run");
     } else if (state != StepState::Waiting) {
