@@ -30,10 +30,13 @@ expect printed "binomectl guest '?$profile'? start 103"
 expect passes lab facts
 expect printed '^103 running node1'
 
-behaviour "a new cluster.conf reaches both nodes"
-sed -E 's/config_version="[0-9]+"/config_version="99"/' "$work/lab/nodes/node1/etc/pve/cluster.conf" >"$work/new.conf"
+behaviour "the edited output of conf show reaches both nodes, with their passwords"
+raise='s/config_version="[0-9]+"/config_version="99"/'
+sed -E "$raise" "$work/lab/nodes/node1/etc/pve/cluster.conf" >"$work/wanted.conf"
+"$bin/binomectl" conf "$profile" show | sed -E "$raise" >"$work/new.conf"
+expect grep -qF 'passwd="***"' "$work/new.conf"
 expect passes act conf activate "$profile" "$work/new.conf"
-for node in node1 node2; do expect grep -q 'config_version="99"' "$work/lab/nodes/$node/etc/cluster/cluster.conf"; done
+for node in node1 node2; do expect cmp "$work/wanted.conf" "$work/lab/nodes/$node/etc/cluster/cluster.conf"; done
 
 behaviour "a fenced node restarts, and its guest fails over"
 expect passes act fence "$profile" node2

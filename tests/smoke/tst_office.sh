@@ -107,7 +107,7 @@ scene_stop()
 scene_configuration()
 {
     behaviour "a new corosync.conf reaches the other node"
-    sed 's/config_version: 3/config_version: 4\n  token: 5000/' "$work/lab/nodes/node1/etc/pve/corosync.conf" >"$work/new.conf"
+    "$bin/binomectl" conf "$work/lab/profile.json" show | sed 's/config_version: 3/config_version: 4\n  token: 5000/' >"$work/new.conf"
     expect passes "$bin/binomectl" conf activate "$work/lab/profile.json" "$work/new.conf" --yes --reason "a test"
     expect grep -q 'token: 5000' "$work/lab/nodes/node2/etc/corosync/corosync.conf"
 }

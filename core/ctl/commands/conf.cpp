@@ -4,7 +4,7 @@
 
 #include "core/base/wideencoding.h"
 #include "core/clusterconf/rollback.h"
-#include "core/clusterconf/secretmask.h"
+#include "core/clusterconf/secretrestore.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commandline.h"
@@ -91,11 +91,37 @@ struct ConfCall {
     QByteArray text; // the contents, if `second` is a file
 };
 
+// `conf show` masks the passwords, so a mask stands for the one that the nodes have now. If they
+// have none, prints the reason and returns no text.
+std::optional<QByteArray> withCurrentPasswords(const ConfCall &call, Session &session)
+{
+    const QByteArrayList current = session.conf().texts();
+    const RestoredSecrets restored = restoreSecrets(call.text, current);
+    for (const SecretPlace &place : restored.missing) {
+        const QList<Argument> subject{call.second, MessageList{placeText(place)}};
+        printErrorLine(
+            current.isEmpty()
+                ? Message::tr("%1: %2 is masked, and the current password could not be read from "
+                              "any node. Replace *** with the real password",
+                              subject)
+                : Message::tr(
+                    "%1: %2 is masked, but the nodes have no such password, as with a new "
+                    "or renamed device. Replace *** with the real password",
+                    subject));
+    }
+    return restored.missing.isEmpty() ? std::optional(restored.text) : std::nullopt;
+}
+
 MakePlanner activateFilePlanner(const ConfCall &call)
 {
-    ActivationRequest requestedActivation = baseActivationRequest(call.profile);
-    requestedActivation.text = call.text;
-    return activationPlanner(requestedActivation);
+    return [call](Session &session) -> std::variant<Planner, int> {
+        const std::optional<QByteArray> text = withCurrentPasswords(call, session);
+        if (!text)
+            return int(BadInput);
+        ActivationRequest requestedActivation = baseActivationRequest(call.profile);
+        requestedActivation.text = *text;
+        return activationPlanner(requestedActivation)(session);
+    };
 }
 
 MakePlanner confRollbackPlanner(const ConfCall &call)
@@ -113,10 +139,12 @@ MakePlanner confRollbackPlanner(const ConfCall &call)
 MakePlanner confRescuePlanner(const ConfCall &call)
 {
     return [call](Session &session) -> std::variant<Planner, int> {
+        const std::optional<QByteArray> text = withCurrentPasswords(call, session);
+        if (!text)
+            return int(BadInput);
         const ClusterSnapshot &now = *session.store().current();
         const std::optional<Planner> planner = rescuePlannerFor(
-            {.text = call.text, .rootPrefixes = baseActivationRequest(call.profile).rootPrefixes},
-            now);
+            {.text = *text, .rootPrefixes = baseActivationRequest(call.profile).rootPrefixes}, now);
         if (!planner)
             return ended(
                 NotAllowed,
@@ -138,27 +166,6 @@ QByteArray recodeToUtf8(const QByteArray &bytes)
         .toUtf8();
 }
 
-// `conf show` masks the passwords. Activating its output would break fencing.
-bool hasMaskedPassword(const QByteArray &bytes)
-{
-    const QString mask = QStringLiteral("***");
-    const Expected<Document> document = Document::fromBytes(bytes);
-    if (!document) {
-        const QString text = QString::fromLatin1(bytes);
-        return std::ranges::any_of(secretRanges(text), [&](const TextRange &range) {
-            return text.mid(range.start, range.size) == mask;
-        });
-    }
-    // A rollback leaves masks in comments, where they are harmless.
-    for (const ConfElement &element : document->elements()) {
-        for (const ConfAttribute &attribute : element.attributes) {
-            if (isSecret(attribute.name) && attribute.value == mask)
-                return true;
-        }
-    }
-    return false;
-}
-
 template <MakePlanner (*make)(const ConfCall &call)> int runConfAction(const CommandLine &line)
 {
     ActionOptions options = actionOptionsOf(line);
@@ -176,11 +183,6 @@ template <MakePlanner (*make)(const ConfCall &call)> int runConfAction(const Com
         constexpr qsizetype utf16CodeUnitSize = 2;
         call.text = recodeToUtf8(file.read(utf16CodeUnitSize * largestClusterConf + 1));
     }
-    if (hasMaskedPassword(call.text))
-        return ended(BadInput,
-                     Message::tr("%1 contains a masked password. Replace each *** with the real "
-                                 "password",
-                                 {call.second}));
     options.fencePaths = make != confRescuePlanner; // needed to predict Failover after the change
     return runAction(call.profile, options, make(call), "conf");
 }

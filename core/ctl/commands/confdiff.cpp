@@ -5,6 +5,7 @@
 #include "core/base/terminal.h"
 #include "core/clusterconf/maskedlines.h"
 #include "core/clusterconf/meaning.h"
+#include "core/clusterconf/secretrestore.h"
 #include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/output/jsonwriter.h"
@@ -164,8 +165,11 @@ ConfSide confSide(const QString &name, const QByteArray &bytes)
     return {name, bytes, Document::fromBytes(bytes)};
 }
 
-int compareSides(const ConfSide &before, const ConfSide &after, bool json)
+int compareSides(const ConfSide &from, const ConfSide &to, bool json)
 {
+    // A mask, as `conf show` prints it, stands for the password on the other side.
+    const ConfSide before = confSide(from.name, restoreSecrets(from.bytes, {to.bytes}).text);
+    const ConfSide after = confSide(to.name, restoreSecrets(to.bytes, {from.bytes}).text);
     const Comparison diff{before.text(), after.text()};
     std::optional<QList<ConfChange>> changes;
     if (const auto parsedChanges = changesBetween(before.bytes, after.bytes))

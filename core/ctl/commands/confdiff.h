@@ -17,7 +17,7 @@ ConfSide confSide(const QString &name, const QByteArray &bytes);
 
 // Prints the line and semantic differences, with passwords masked. If either side is not
 // well-formed, compares only the lines, prints the reason to stderr and returns BadInput.
-int compareSides(const ConfSide &before, const ConfSide &after, bool json);
+int compareSides(const ConfSide &from, const ConfSide &to, bool json);
 
 int diffFiles(const QStringList &names, bool json); // two files
 } // namespace Ctl

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/commands/confversions.h"
 
+#include "core/base/terminal.h"
 #include "core/clusterconf/redactedconf.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/console.h"
@@ -130,7 +131,9 @@ int showVersion(const QString &cluster, const QString &version)
             = loadVersionContents(name, *versions, history, session);
         if (const int *wrong = std::get_if<int>(&bytes))
             return *wrong;
-        printToStdout(confSide(name.text, redactedConf(std::get<QByteArray>(bytes)).text).text());
+        // The output keeps the encoding that the file declares, so that it can be activated.
+        const ConfText file = ConfText::fromBytes(redactedConf(std::get<QByteArray>(bytes)).text);
+        writeToTerminal(stdout, file.encoded(QString::fromUtf8(printable(file.text))));
         return Done;
     });
 }

@@ -6,6 +6,8 @@
 #include "core/clusterconf/corosyncfacts.h"
 #include "core/clusterconf/lint.h"
 #include "core/clusterconf/reader.h"
+#include "core/clusterconf/redactedconf.h"
+#include "core/clusterconf/secretrestore.h"
 #include "core/ctl/commandline.h"
 #include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
@@ -156,14 +158,11 @@ void explainUnrecognizedFile(Finding &finding)
     finding.source = QStringLiteral("binomectl-lint(1)");
 }
 
-int lintFile(const LintRequest &request, const LintContext &context)
+int lintFile(const LintRequest &request, const QByteArray &input, const LintContext &context)
 {
-    const Expected<QByteArray> input = readInput(request.file);
-    if (!input)
-        return reportInputError(request.file, input.error(), "lint");
-    const bool xml = !looksLikeCorosync(*input);
-    LintResult result = xml ? lint(*input, context) : lintCorosync(*input, context);
-    if (xml && !result.wellFormed && !input->contains('<'))
+    const bool xml = !looksLikeCorosync(input);
+    LintResult result = xml ? lint(input, context) : lintCorosync(input, context);
+    if (xml && !result.wellFormed && !input.contains('<'))
         explainUnrecognizedFile(result.findings.first());
     if (request.json) {
         const QByteArray text = document(result, xml);
@@ -179,15 +178,22 @@ int runLint(const CommandLine &line)
     LintRequest request;
     if (const std::optional<int> wrong = readLintRequest(line, request))
         return *wrong;
+    const Expected<QByteArray> input = readInput(request.file);
+    if (!input)
+        return reportInputError(request.file, input.error(), "lint");
     if (request.running.isEmpty())
-        return lintFile(request, request.context);
+        return lintFile(request, *input, request.context);
     LintContext context = request.context;
-    const Expected<QByteArray> bytes = readInput(request.running);
+    Expected<QByteArray> bytes = readInput(request.running);
+    // A mask, as `conf show` prints it, is not a change of the password.
+    if (bytes)
+        bytes = maskedSecretsOf(*input).isEmpty() ? restoreSecrets(*bytes, {*input}).text
+                                                  : redactedConf(*bytes).text;
     if (bytes && looksLikeCorosync(*bytes)) {
         context.runningCorosync = *bytes;
         if (const auto version = corosyncVersion(CorosyncText(QString::fromUtf8(*bytes))))
             context.knownVersions << *version;
-        return lintFile(request, context);
+        return lintFile(request, *input, context);
     }
     const Expected<Document> running = bytes.and_then(Document::fromBytes);
     if (!running)
@@ -195,7 +201,7 @@ int runLint(const CommandLine &line)
     context.running = &*running;
     if (const std::optional<quint32> version = clusterConfigOf(*running).version)
         context.knownVersions << *version;
-    return lintFile(request, context);
+    return lintFile(request, *input, context);
 }
 } // namespace
 

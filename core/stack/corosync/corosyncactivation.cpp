@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/corosyncactivation.h"
 
+#include "core/action/configuration/maskedsecrets.h"
 #include "core/action/configuration/nodeconffile.h"
 #include "core/action/steps/expectations.h"
 #include "core/clusterconf/lintfacts.h"
@@ -82,6 +83,7 @@ void checkFileUnchanged(CorosyncDraft &draft)
 
 void checkNewCorosyncConf(CorosyncDraft &draft)
 {
+    blockMaskedSecrets(draft.plan, draft.request.text);
     addLintFindings(draft.plan, lintCorosync(draft.request.text, draft.facts),
                     lintCorosync(draft.request.running, draft.facts));
     if (!draft.writers.isEmpty() && draft.request.running.isEmpty())

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/activateplan.h"
 
+#include "core/action/configuration/maskedsecrets.h"
 #include "core/action/configuration/nodeconffile.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/plandraft.h"
@@ -149,6 +150,7 @@ quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnap
               Message::tr("The file is for cluster %1, but this is cluster %2. A running cluster "
                           "cannot be renamed",
                           {read->name, running}));
+    blockMaskedSecrets(plan, text);
     const LintContext facts = lintFacts(snapshot);
     addLintFindings(plan, lint(text, facts), lint(activeText, facts));
     return read->version.value_or(0);

@@ -88,6 +88,13 @@ private slots:
                  PvePair::planSummaryText(plan).constData());
     }
 
+    void aMaskedKeyIsNotActivated()
+    {
+        const ActionPlan plan
+            = activationWith("totem {", "totem {\nkey: ***", PvePair().snapshot());
+        QVERIFY(plan.blocked() && PvePair::planSummaryText(plan).contains("conf.masked"));
+    }
+
     void aMemberCannotBeRemoved()
     {
         const ActionPlan plan = activationWith("nodeid: 2", "nodeid: 5", PvePair().snapshot());

@@ -56,6 +56,7 @@ private slots:
     void diffReportsLineAndSemanticChanges();
     void diffSupportsTextOutput();
     void diffNeverShowsAPassword();
+    void aMaskIsNotAChange();
     void diffOfAMalformedFileIsByLineOnly();
     void historyCoversEveryClusterType();
     void wrongUsageExitsWith64_data();
@@ -204,6 +205,22 @@ void TstBinomectlConf::diffSupportsTextOutput()
         outcome.output.endsWith("* <cman>: two_node removed (was 1) (takes effect immediately)\n"));
     QCOMPARE(run({u"conf"_s, u"diff"_s, a, a}).output,
              QByteArray("The configurations are equivalent.\n"));
+}
+
+void TstBinomectlConf::aMaskIsNotAChange()
+{
+    const QString running = fileWith(u"running.conf"_s, conf);
+    const QString shown = fileWith(
+        u"shown.conf"_s, QByteArray(conf).replace("hunter2", "***").replace("\"7\"", "\"8\""));
+    for (const QStringList &words : {QStringList{u"conf"_s, u"diff"_s, running, shown},
+                                     QStringList{u"lint"_s, shown, u"--against"_s, running}}) {
+        const Outcome outcome = run(words);
+        QCOMPARE(outcome.code, 0);
+        QVERIFY2(outcome.output.contains("version changed")
+                     && !outcome.output.contains("password changed")
+                     && !outcome.output.contains("hunter2"),
+                 outcome.output.constData());
+    }
 }
 
 void TstBinomectlConf::diffNeverShowsAPassword()

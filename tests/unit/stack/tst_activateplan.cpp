@@ -231,6 +231,7 @@ void TstActivatePlan::invalidConfigurationsAreBlocked_data()
     QTest::newRow("cut short") << conf(6).chopped(5) << u"conf.broken"_s;
     QTest::newRow("not a cluster") << QByteArray("\0\0garbage") << u"conf.broken"_s;
     QTest::newRow("another cluster") << conf(6, "other") << u"conf.name"_s;
+    QTest::newRow("a mask") << conf(6).replace("s3cret", "***") << u"conf.masked"_s;
     QTest::newRow("too large") << conf(6, "pve",
                                        "<!--" + QByteArray(largestClusterConf, 'x') + "-->")
                                << u"conf.size"_s;
