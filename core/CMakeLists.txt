@@ -16,7 +16,7 @@ endif()
 
 file(GLOB binome_core_sources CONFIGURE_DEPENDS
     base/*.h base/*.cpp model/*/*.h model/*/*.cpp parse/*.h parse/*.cpp
-    clusterconf/*.h clusterconf/*.cpp
+    clusterconf/*.h clusterconf/*.cpp clusterconf/*/*.h clusterconf/*/*.cpp
     plan/*.h plan/*.cpp provider/*.h provider/*.cpp transport/*.h transport/*.cpp bmc/*.h bmc/*.cpp
     store/*.h store/*.cpp collect/*.h collect/*.cpp action/*/*.h action/*/*.cpp config/*.h config/*.cpp
     report/*.h report/*.cpp

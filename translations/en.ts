@@ -443,6 +443,27 @@
             <numerusform>%n files</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n expected vote(s)</source>
+        <translation>
+            <numerusform>%n expected vote</numerusform>
+            <numerusform>%n expected votes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other setting(s), in the text only</source>
+        <translation>
+            <numerusform>%n other setting, in the text only</numerusform>
+            <numerusform>%n other settings, in the text only</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>ID %1, %n vote(s)</source>
+        <translation>
+            <numerusform>ID %1, %n vote</numerusform>
+            <numerusform>ID %1, %n votes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::AllClustersPage</name>
@@ -574,6 +595,30 @@
         <translation>
             <numerusform>%n note</numerusform>
             <numerusform>%n notes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ConfSummary</name>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n change</numerusform>
+            <numerusform>%n changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n error(s)</source>
+        <translation>
+            <numerusform>%n error</numerusform>
+            <numerusform>%n errors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s)</source>
+        <translation>
+            <numerusform>%n warning</numerusform>
+            <numerusform>%n warnings</numerusform>
         </translation>
     </message>
 </context>

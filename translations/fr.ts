@@ -2359,7 +2359,6 @@
     </message>
     <message>
         <source>Yes</source>
-        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Oui</translation>
     </message>
     <message>
@@ -22198,6 +22197,7 @@
     </message>
     <message>
         <source>%1 contains a masked password. Replace each *** with the real password</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 contient un mot de passe masqué. Remplacez chaque *** par le vrai mot de passe</translation>
     </message>
     <message>
@@ -24510,6 +24510,411 @@
         <source>%1 of %2 guests copied</source>
         <translation>%1 VM copiées sur %2</translation>
     </message>
+    <message>
+        <source>The file has a mask for %1. Replace *** with the real password</source>
+        <translation>Le fichier contient un masque pour %1. Remplacez *** par le vrai mot de passe</translation>
+    </message>
+    <message>
+        <source>Quorum disk</source>
+        <translation>Disque de quorum</translation>
+    </message>
+    <message>
+        <source>None (two-node mode)</source>
+        <translation>Aucun (mode à deux nœuds)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n expected vote(s)</source>
+        <translation>
+            <numerusform>%n vote attendu</numerusform>
+            <numerusform>%n votes attendus</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: missed checks</source>
+        <translation>%1&#xa0;: contrôles manqués</translation>
+    </message>
+    <message>
+        <source>checks, every</source>
+        <translation>contrôles, toutes les</translation>
+    </message>
+    <message>
+        <source>%1: interval</source>
+        <translation>%1&#xa0;: intervalle</translation>
+    </message>
+    <message>
+        <source>Disk label</source>
+        <translation>Étiquette du disque</translation>
+    </message>
+    <message>
+        <source>Disk timeout</source>
+        <translation>Délai du disque</translation>
+    </message>
+    <message>
+        <source>On a split</source>
+        <translation>En cas de séparation</translation>
+    </message>
+    <message>
+        <source>Only the disk’s master keeps quorum</source>
+        <translation>Seul le maître du disque garde le quorum</translation>
+    </message>
+    <message>
+        <source>Heuristic %1</source>
+        <translation>Heuristique %1</translation>
+    </message>
+    <message>
+        <source>Heuristic %1 timeout</source>
+        <translation>Délai de l’heuristique %1</translation>
+    </message>
+    <message>
+        <source>Two-node mode</source>
+        <translation>Mode à deux nœuds</translation>
+    </message>
+    <message>
+        <source>One node alone has quorum</source>
+        <translation>Un nœud seul a le quorum</translation>
+    </message>
+    <message>
+        <source>Votes and timeouts</source>
+        <translation>Votes et délais</translation>
+    </message>
+    <message>
+        <source>Expected votes</source>
+        <translation>Votes attendus</translation>
+    </message>
+    <message>
+        <source>Votes of the disk</source>
+        <translation>Votes du disque</translation>
+    </message>
+    <message>
+        <source>Disk vote timeout</source>
+        <translation>Délai du vote du disque</translation>
+    </message>
+    <message>
+        <source>A node that loses the disk keeps its vote for this long.</source>
+        <translation>Un nœud qui perd le disque en garde le vote pendant cette durée.</translation>
+    </message>
+    <message>
+        <source>Wait for the peer at startup</source>
+        <translation>Attente de l’autre nœud au démarrage</translation>
+    </message>
+    <message>
+        <source>Starts automatically</source>
+        <translation>Démarre automatiquement</translation>
+    </message>
+    <message>
+        <source>Failover domain</source>
+        <translation>Domaine de bascule</translation>
+    </message>
+    <message>
+        <source>Any node</source>
+        <translation>N’importe quel nœud</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Retirer</translation>
+    </message>
+    <message>
+        <source>Guests under HA (%1)</source>
+        <translation>VM en HA (%1)</translation>
+    </message>
+    <message>
+        <source>Guests after the first %1 are in the text only.</source>
+        <translation>Au-delà des %1 premières, les VM ne figurent que dans le texte.</translation>
+    </message>
+    <message>
+        <source>Add a guest…</source>
+        <translation>Ajouter une VM…</translation>
+    </message>
+    <message>
+        <source>Failure detection</source>
+        <translation>Détection des pannes</translation>
+    </message>
+    <message>
+        <source>The node with the lowest ID</source>
+        <translation>Le nœud au plus petit ID</translation>
+    </message>
+    <message>
+        <source>The node with the highest ID</source>
+        <translation>Le nœud au plus grand ID</translation>
+    </message>
+    <message>
+        <source>Server address</source>
+        <translation>Adresse du serveur</translation>
+    </message>
+    <message>
+        <source>Algorithm</source>
+        <translation>Algorithme</translation>
+    </message>
+    <message>
+        <source>Fifty-fifty split (ffsplit)</source>
+        <translation>Partage égal (ffsplit)</translation>
+    </message>
+    <message>
+        <source>Last man standing (lms)</source>
+        <translation>Dernier survivant (lms)</translation>
+    </message>
+    <message>
+        <source>Winner of a split</source>
+        <translation>Nœud prioritaire</translation>
+    </message>
+    <message>
+        <source>At startup</source>
+        <translation>Au démarrage</translation>
+    </message>
+    <message>
+        <source>Wait for all nodes</source>
+        <translation>Attendre tous les nœuds</translation>
+    </message>
+    <message>
+        <source>Link %1</source>
+        <translation>Lien %1</translation>
+    </message>
+    <message>
+        <source>Add a second link…</source>
+        <translation>Ajouter un second lien…</translation>
+    </message>
+    <message>
+        <source>Remove a link…</source>
+        <translation>Retirer un lien…</translation>
+    </message>
+    <message>
+        <source>Transport and encryption</source>
+        <translation>Transport et chiffrement</translation>
+    </message>
+    <message>
+        <source>Transport</source>
+        <translation>Transport</translation>
+    </message>
+    <message>
+        <source>Link mode</source>
+        <translation>Mode des liens</translation>
+    </message>
+    <message>
+        <source>IP version</source>
+        <translation>Version d’IP</translation>
+    </message>
+    <message>
+        <source>Cipher</source>
+        <translation>Chiffrement</translation>
+    </message>
+    <message>
+        <source>Hash</source>
+        <translation>Hachage</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Par défaut</translation>
+    </message>
+    <message>
+        <source>Set to %1</source>
+        <translation>Régler sur %1</translation>
+    </message>
+    <message>
+        <source>Must be from %1 to %2.</source>
+        <translation>La valeur doit aller de %1 à %2.</translation>
+    </message>
+    <message>
+        <source>Enter a number of seconds, without a unit.</source>
+        <translation>Saisissez un nombre de secondes, sans unité.</translation>
+    </message>
+    <message>
+        <source>Enter a whole number.</source>
+        <translation>Saisissez un nombre entier.</translation>
+    </message>
+    <message>
+        <source>Enter an IP address or a host name.</source>
+        <translation>Saisissez une adresse IP ou un nom d’hôte.</translation>
+    </message>
+    <message>
+        <source>Use at most %1 characters.</source>
+        <translation>Utilisez au plus %1 caractères.</translation>
+    </message>
+    <message>
+        <source>Remove the control characters.</source>
+        <translation>Supprimez les caractères de contrôle.</translation>
+    </message>
+    <message>
+        <source>Spaces, accents, braces and # are not allowed.</source>
+        <translation>Les espaces, les accents, les accolades et # sont interdits.</translation>
+    </message>
+    <message>
+        <source>Enter the password, not its mask.</source>
+        <translation>Saisissez le mot de passe, et non son masque.</translation>
+    </message>
+    <message>
+        <source>This value is already in use.</source>
+        <translation>Cette valeur est déjà utilisée.</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Non</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Non défini</translation>
+    </message>
+    <message>
+        <source>A value is required.</source>
+        <translation>Une valeur est obligatoire.</translation>
+    </message>
+    <message>
+        <source>The file has “%1”, which is not a whole number.</source>
+        <translation>Le fichier contient «&#xa0;%1&#xa0;», qui n’est pas un nombre entier.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other setting(s), in the text only</source>
+        <translation>
+            <numerusform>%n autre paramètre, dans le texte seulement</numerusform>
+            <numerusform>%n autres paramètres, dans le texte seulement</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Token timeout</source>
+        <translation>Délai du token</translation>
+    </message>
+    <message>
+        <source>A node that is silent for this long is considered lost.</source>
+        <translation>Un nœud silencieux pendant cette durée est considéré comme perdu.</translation>
+    </message>
+    <message>
+        <source>Failures are detected later</source>
+        <translation>Les pannes sont détectées plus tard</translation>
+    </message>
+    <message>
+        <source>Failures are detected sooner</source>
+        <translation>Les pannes sont détectées plus tôt</translation>
+    </message>
+    <message>
+        <source>Consensus timeout</source>
+        <translation>Délai de consensus</translation>
+    </message>
+    <message>
+        <source>The time that the nodes have to agree on a new membership.</source>
+        <translation>Le temps dont disposent les nœuds pour s’accorder sur la nouvelle liste des membres.</translation>
+    </message>
+    <message>
+        <source>Turn on</source>
+        <translation>Cocher</translation>
+    </message>
+    <message>
+        <source>Turn off</source>
+        <translation>Décocher</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Valeur modifiée</translation>
+    </message>
+    <message>
+        <source>Name, ID and votes</source>
+        <translation>Nom, ID et votes</translation>
+    </message>
+    <message>
+        <source>Device</source>
+        <translation>Équipement</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Identifiant</translation>
+    </message>
+    <message>
+        <source>Community</source>
+        <translation>Communauté</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mot de passe</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Action</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>Redémarrer</translation>
+    </message>
+    <message>
+        <source>Power off</source>
+        <translation>Couper l’alimentation</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>Délai</translation>
+    </message>
+    <message>
+        <source>%1 is fenced later</source>
+        <translation>%1 est fencé plus tard</translation>
+    </message>
+    <message>
+        <source>%1 is fenced sooner</source>
+        <translation>%1 est fencé plus tôt</translation>
+    </message>
+    <message>
+        <source>Method %1</source>
+        <translation>Méthode %1</translation>
+    </message>
+    <message>
+        <source>Remove method %1 of %2</source>
+        <translation>Retirer la méthode %1 de %2</translation>
+    </message>
+    <message>
+        <source>Add a second method</source>
+        <translation>Ajouter une seconde méthode</translation>
+    </message>
+    <message>
+        <source>Add a fence method</source>
+        <translation>Ajouter une méthode de fencing</translation>
+    </message>
+    <message>
+        <source>Add a method with %1</source>
+        <translation>Ajouter une méthode avec %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>ID %1, %n vote(s)</source>
+        <translation>
+            <numerusform>ID %1, %n vote</numerusform>
+            <numerusform>ID %1, %n votes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove fence device %1</source>
+        <translation>Retirer l’équipement de fencing %1</translation>
+    </message>
+    <message>
+        <source>Unused fence devices (%1)</source>
+        <translation>Équipements de fencing inutilisés (%1)</translation>
+    </message>
+    <message>
+        <source>This file is too large for the form. Edit it as text.</source>
+        <translation>Ce fichier est trop volumineux pour le formulaire. Modifiez-le en mode texte.</translation>
+    </message>
+    <message>
+        <source>The file is not well-formed. Correct it as text first.</source>
+        <translation>Le fichier est mal formé. Corrigez-le d’abord en mode texte.</translation>
+    </message>
+    <message>
+        <source>fence device “%1” has no address</source>
+        <translation>l’équipement de fencing «&#xa0;%1&#xa0;» n’a pas d’adresse</translation>
+    </message>
+    <message>
+        <source>the token “%1” is read as %2 ms</source>
+        <translation>le token «&#xa0;%1&#xa0;» est lu comme %2 ms</translation>
+    </message>
+    <message>
+        <source>%1: %2 is masked, and the current password could not be read from any node. Replace *** with the real password</source>
+        <translation>%1&#xa0;: %2 est masqué, et le mot de passe actuel n’a pu être lu sur aucun nœud. Remplacez *** par le vrai mot de passe</translation>
+    </message>
+    <message>
+        <source>%1: %2 is masked, but the nodes have no such password, as with a new or renamed device. Replace *** with the real password</source>
+        <translation>%1&#xa0;: %2 est masqué, mais les nœuds n’ont pas ce mot de passe, par exemple si l’équipement est nouveau ou renommé. Remplacez *** par le vrai mot de passe</translation>
+    </message>
+    <message>
+        <source>No server</source>
+        <translation>Aucun</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -25904,6 +26309,10 @@ Cliquez pour vous connecter</translation>
         <source>There are no changes.</source>
         <translation>Aucune modification.</translation>
     </message>
+    <message>
+        <source>Correct the marked field first.</source>
+        <translation>Corrigez d’abord le champ signalé.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ConfChanges</name>
@@ -26157,65 +26566,6 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>Fix</source>
         <translation>Corriger</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::ConfForm</name>
-    <message>
-        <source>The file is not well-formed. Fix it in the text editor first.</source>
-        <translation>Le fichier est mal formé. Corrigez-le d’abord dans l’éditeur de texte.</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Retirer</translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation>Retirer %1</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Set the token timeout</source>
-        <translation>Définir le délai du token</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nœuds</translation>
-    </message>
-    <message>
-        <source>Add a fence method to %1</source>
-        <translation>Ajouter une méthode de fencing à&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>Fence devices</source>
-        <translation>Équipements de fencing</translation>
-    </message>
-    <message>
-        <source>Add a fence device</source>
-        <translation>Ajouter un équipement de fencing</translation>
-    </message>
-    <message>
-        <source>Quorum disk</source>
-        <translation>Disque de quorum</translation>
-    </message>
-    <message>
-        <source>None. Use the recipe to add one safely.</source>
-        <translation>Aucun. Utilisez le modèle correspondant pour en ajouter un en toute sécurité.</translation>
-    </message>
-    <message>
-        <source>Guests under HA</source>
-        <translation>VM en HA</translation>
-    </message>
-    <message>
-        <source>Add a guest</source>
-        <translation>Ajouter une VM</translation>
-    </message>
-    <message>
-        <source>The form is limited to %1 elements. Use the text editor.</source>
-        <translation>Le formulaire est limité à %1 éléments. Utilisez l’éditeur de texte.</translation>
     </message>
 </context>
 <context>
@@ -27845,181 +28195,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Sequence of events</source>
         <translation>Déroulement</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::FormWords</name>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Quorum</source>
-        <translation>Quorum</translation>
-    </message>
-    <message>
-        <source>Membership</source>
-        <translation>Membres</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Nœud</translation>
-    </message>
-    <message>
-        <source>Fence method</source>
-        <translation>Méthode de fencing</translation>
-    </message>
-    <message>
-        <source>Uses the device</source>
-        <translation>Utilise l’équipement</translation>
-    </message>
-    <message>
-        <source>Device</source>
-        <translation>Équipement</translation>
-    </message>
-    <message>
-        <source>Disk</source>
-        <translation>Disque</translation>
-    </message>
-    <message>
-        <source>Guest</source>
-        <translation>VM</translation>
-    </message>
-    <message>
-        <source>Quorum device</source>
-        <translation>Dispositif de quorum</translation>
-    </message>
-    <message>
-        <source>Quorum server</source>
-        <translation>Serveur de quorum</translation>
-    </message>
-    <message>
-        <source>Link</source>
-        <translation>Lien</translation>
-    </message>
-    <message>
-        <source>Logging</source>
-        <translation>Journalisation</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Nom</translation>
-    </message>
-    <message>
-        <source>Expected votes</source>
-        <translation>Votes attendus</translation>
-    </message>
-    <message>
-        <source>One node has quorum (0 or 1)</source>
-        <translation>Quorum à un seul nœud (0 ou 1)</translation>
-    </message>
-    <message>
-        <source>Wait for both at boot (0 or 1)</source>
-        <translation>Attendre les deux nœuds (0 ou 1)</translation>
-    </message>
-    <message>
-        <source>Token timeout (ms)</source>
-        <translation>Délai du jeton (ms)</translation>
-    </message>
-    <message>
-        <source>Consensus timeout (ms)</source>
-        <translation>Délai de consensus (ms)</translation>
-    </message>
-    <message>
-        <source>Transport</source>
-        <translation>Transport</translation>
-    </message>
-    <message>
-        <source>ID</source>
-        <translation>ID</translation>
-    </message>
-    <message>
-        <source>Votes</source>
-        <translation>Votes</translation>
-    </message>
-    <message>
-        <source>Address on link 0</source>
-        <translation>Adresse sur le lien 0</translation>
-    </message>
-    <message>
-        <source>Address on link 1</source>
-        <translation>Adresse sur le lien 1</translation>
-    </message>
-    <message>
-        <source>Number</source>
-        <translation>Numéro</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Fournisseur</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Type</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>Algorithm</source>
-        <translation>Algorithme</translation>
-    </message>
-    <message>
-        <source>Winner of a tie</source>
-        <translation>Gagnant en cas d’égalité</translation>
-    </message>
-    <message>
-        <source>Port</source>
-        <translation>Port</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Action</translation>
-    </message>
-    <message>
-        <source>Delay (s)</source>
-        <translation>Délai (s)</translation>
-    </message>
-    <message>
-        <source>Agent</source>
-        <translation>Agent</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Utilisateur</translation>
-    </message>
-    <message>
-        <source>Password</source>
-        <translation>Mot de passe</translation>
-    </message>
-    <message>
-        <source>IPMI 2.0 (0 or 1)</source>
-        <translation>IPMI 2.0 (0 ou 1)</translation>
-    </message>
-    <message>
-        <source>Label</source>
-        <translation>Étiquette</translation>
-    </message>
-    <message>
-        <source>Write interval (s)</source>
-        <translation>Intervalle d’écriture (s)</translation>
-    </message>
-    <message>
-        <source>Missed writes until failure</source>
-        <translation>Écritures manquées avant panne</translation>
-    </message>
-    <message>
-        <source>Master wins (0 or 1)</source>
-        <translation>Le maître l’emporte (0 ou 1)</translation>
-    </message>
-    <message>
-        <source>Starts by itself (0 or 1)</source>
-        <translation>Démarrage automatique (0 ou 1)</translation>
-    </message>
-    <message>
-        <source>Failover domain</source>
-        <translation>Domaine de bascule</translation>
     </message>
 </context>
 <context>
@@ -34388,6 +34563,103 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Running</source>
         <translation>En cours</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ConfForm</name>
+    <message>
+        <source>Form</source>
+        <translation>Formulaire</translation>
+    </message>
+    <message>
+        <source>Open the text</source>
+        <translation>Ouvrir le texte</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ConfSummary</name>
+    <message>
+        <source>Show the diff</source>
+        <translation>Afficher les différences</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Abandonner</translation>
+    </message>
+    <message>
+        <source>Activate…</source>
+        <translation>Activer…</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Modifications</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>Version %1 → %2</source>
+        <translation>Version %1 → %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n modification</numerusform>
+            <numerusform>%n modifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n error(s)</source>
+        <translation>
+            <numerusform>%n erreur</numerusform>
+            <numerusform>%n erreurs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s)</source>
+        <translation>
+            <numerusform>%n avertissement</numerusform>
+            <numerusform>%n avertissements</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The diff shows the other changes.</source>
+        <translation>Les différences montrent les autres modifications.</translation>
+    </message>
+    <message>
+        <source>Each setting that you change appears here, with its effect.</source>
+        <translation>Chaque paramètre modifié apparaît ici, avec son effet.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FormEditors</name>
+    <message>
+        <source>Hidden; type to replace</source>
+        <translation>Masqué&#xa0;; saisir pour remplacer</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Non défini</translation>
+    </message>
+    <message>
+        <source>auto</source>
+        <translation>auto</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1, in seconds</source>
+        <translation>%1, en secondes</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FormIssueList</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
     </message>
 </context>
 </TS>

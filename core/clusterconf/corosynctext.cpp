@@ -143,12 +143,15 @@ QString CorosyncText::pathOf(const CorosyncSetting &setting) const
 QList<ConfElement> CorosyncText::elements() const
 {
     QList<ConfElement> elements(m_sections.size());
-    for (int i = 0; i < elements.size(); ++i) {
+    for (int i = 0; i < elements.size(); ++i)
         elements[i].name = m_sections[i].path;
-        for (const CorosyncSetting &candidate : m_settings) {
-            if (candidate.section == i && in(i, candidate.key) == &candidate)
-                elements[i].attributes.append({candidate.key, candidate.value, {}, {}});
-        }
+    for (const CorosyncSetting &setting : m_settings) {
+        if (setting.section < 0)
+            continue;
+        QList<ConfAttribute> &attributes = elements[setting.section].attributes;
+        attributes.removeIf(
+            [&](const ConfAttribute &former) { return former.name == setting.key; });
+        attributes.append({setting.key, setting.value, {}, {}});
     }
     return elements;
 }

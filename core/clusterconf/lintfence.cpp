@@ -99,6 +99,11 @@ void checkAgents(LintSheet &sheet)
 {
     for (const int device : sheet.devices) {
         checkAgentName(sheet, device);
+        if (const ConfAttribute *address = sheet.at(device).attribute(u"ipaddr");
+            address && address->value.isEmpty() && !sheet.usesOfDevice(device).isEmpty())
+            sheet.addIssue("C04", Severity::Error, address->range, "fenced(8)",
+                           Message::tr("fence device “%1” has no address", {sheet.nameOf(device)}),
+                           Message::tr("the method always fails"));
         if (sheet.at(device).value(u"agent") == u"fence_manual")
             sheet.addIssue(
                 "C06", Severity::Error, sheet.place(device, u"agent"), "fence_ack_manual(8)",

@@ -63,6 +63,17 @@ void checkIds(LintSheet &sheet)
 
 // --- the cluster network ---
 
+// "54 s" is read as 54 ms.
+void reportTokenWithUnit(LintSheet &sheet, const ConfAttribute &token)
+{
+    constexpr int shortestUsable = 1'000; // ms
+    const int read = leadingNumber(token.value).value_or(0);
+    sheet.addIssue(
+        "conf.token", read < shortestUsable ? Severity::Error : Severity::Warning, token.range,
+        "cman(5)",
+        Message::tr("the token “%1” is read as %2 ms", {token.value, QString::number(read)}));
+}
+
 void checkConfTotem(LintSheet &sheet)
 {
     for (const int totem : sheet.all({u"totem"})) {
@@ -76,6 +87,8 @@ void checkConfTotem(LintSheet &sheet)
             sheet.addIssue(
                 "conf.token", Severity::Error, token->range, "cman(5)",
                 Message::tr("the token “%1” is not a time in milliseconds", {token->value}));
+        else if (token && token->value.toInt() == 0)
+            reportTokenWithUnit(sheet, *token);
         if (sheet.document.children(totem, u"interface").size() > 2)
             sheet.addIssue("conf.rings", Severity::Error, sheet.place(totem), "cman-preconfig.c",
                            Message::tr("corosync supports at most two rings"), cmanWillNotStart());

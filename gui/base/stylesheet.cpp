@@ -45,6 +45,9 @@ QToolButton[role="heading"] { border: 1px solid transparent; color: @text; backg
   border-radius: 4px; font-size: @title; font-weight: 600; }
 QToolButton[role="heading"]:hover { background: @linkFill; }
 QToolButton[role="heading"][keyboardFocus="true"] { border-color: @focus; }
+QToolButton[role="fold"] { border: 1px solid transparent; color: @text; background: transparent; padding: 2px 4px 2px 0; border-radius: 4px; }
+QToolButton[role="fold"]:hover { background: @linkFill; }
+QToolButton[role="fold"][keyboardFocus="true"] { border-color: @focus; }
 QToolButton[role="segment"] { border: 1px solid transparent; color: @muted; background: transparent; padding: 4px 8px;
   border-radius: 4px; }
 QToolButton[role="segment"]:hover { background: @linkFill; }
@@ -63,6 +66,8 @@ QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QLineEdit, QPlainTextEdit { background: @panel; color: @text; border: 1px solid @border;
   border-radius: 6px; padding: 4px 8px; selection-background-color: @linkFill; selection-color: @text; }
 QLineEdit#clusterName:disabled { background: @sunken; color: @muted; }
+QLineEdit[edited="true"] { background: @linkFill; border-color: @link; }
+QLineEdit[doubtful="true"] { border-color: @warning; }
 QLineEdit:focus { border: 2px solid @focus; padding: 3px 7px; }
 QLineEdit[wanted="true"] { border: 2px solid @bad; padding: 3px 7px; }
 QLabel[wanted="true"] { color: @bad; font-weight: 600; }
@@ -81,6 +86,7 @@ QRadioButton::indicator { width: 14px; height: 14px; border: 1px solid @muted; b
 QRadioButton[keyboardFocus="true"]::indicator { border: 2px solid @focus; width: 12px; height: 12px; }
 QRadioButton::indicator:checked { border: 5px solid @link; width: 6px; height: 6px; background: @panel; }
 QLabel#muted { color: @muted; }
+QLabel#warningText { color: @warning; }
 QLabel#errorText { color: @bad; }
 QLabel#changedMark { color: @link; font-size: @small; font-weight: 600; }
 QProgressBar { background: @sunken; border: none; border-radius: 4px; max-height: 8px; min-height: 8px; }
@@ -119,10 +125,10 @@ QString styleSheet(const Theme &theme)
     text.replace("@title", QByteArray::number(theme.font(TextSize::Title).pixelSize()) + "px");
     // Longer names first: "@link" is the beginning of "@linkFill".
     const std::pair<const char *, QColor> names[]
-        = {{"@linkFill", t.linkFill}, {"@link", t.link},          {"@window", t.window},
-           {"@panel", t.panel},       {"@sunken", t.sunken},      {"@border", t.border},
-           {"@text", t.text},         {"@muted", t.muted},        {"@focus", t.focus},
-           {"@bad", t.bad},           {"@tick", QColor(0x0072b2)}};
+        = {{"@linkFill", t.linkFill}, {"@link", t.link},       {"@window", t.window},
+           {"@panel", t.panel},       {"@sunken", t.sunken},   {"@border", t.border},
+           {"@text", t.text},         {"@muted", t.muted},     {"@focus", t.focus},
+           {"@bad", t.bad},           {"@warning", t.warning}, {"@tick", QColor(0x0072b2)}};
     for (const auto &[name, color] : names)
         text.replace(name, hex(color));
     return QString::fromLatin1(text);

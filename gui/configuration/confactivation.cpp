@@ -47,6 +47,8 @@ QString ConfActivation::writeDisabledReason() const
     if (m_conf.theirs())
         return tr(
             "The file changed on the cluster after it was opened. Review those changes first.");
+    if (m_inputRejected)
+        return tr("Correct the marked field first.");
     return m_conf.isChanged() ? QString() : tr("There are no changes.");
 }
 

@@ -20,6 +20,8 @@ public:
     Core::Planner planner() const; // plans the activation of the current draft
     // Plans the rescue with this draft when no node has quorum; none if no rescue is needed.
     std::optional<Core::Planner> rescuePlanner() const;
+    // A wrong input in the form is not in the draft, which then differs from what the user sees.
+    void setInputRejected(bool rejected) { m_inputRejected = rejected; }
     void activate();
     void rescue();
 
@@ -30,5 +32,6 @@ private:
     QString writeDisabledReason() const; // applies to both activation and rescue
 
     const OpenedConf &m_conf;
+    bool m_inputRejected = false;
 };
 } // namespace Gui

@@ -23,9 +23,8 @@ void validateCorosync(ConfVerdict &verdict, const ConfCheckRequest &question, qu
     if (const auto raise = Core::corosyncVersionRaiseEdit(conf, highest))
         verdict.raise = *raise;
 }
-} // namespace
 
-ConfVerdict validateConfiguration(const ConfCheckRequest &question)
+ConfVerdict lintVerdict(const ConfCheckRequest &question)
 {
     ConfVerdict verdict;
     verdict.change = question.change;
@@ -59,6 +58,17 @@ ConfVerdict validateConfiguration(const ConfCheckRequest &question)
     verdict.version = Core::configVersionOf(*document);
     if (const auto raise = Core::versionRaiseEdit(*document, highest))
         verdict.raise = *raise;
+    return verdict;
+}
+} // namespace
+
+ConfVerdict validateConfiguration(const ConfCheckRequest &question)
+{
+    ConfVerdict verdict = lintVerdict(question);
+    verdict.review
+        = Core::reviewDraft(question.file, Core::ConfText::fromBytes(question.opened),
+                            question.corosync ? Core::ConfSyntax::Corosync : Core::ConfSyntax::Cman,
+                            question.facts, verdict.lint.findings);
     return verdict;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/clusterconf/conftext.h"
+#include "core/clusterconf/form/formreview.h"
 #include "core/clusterconf/lint.h"
 
 #include <QObject>
@@ -19,6 +20,7 @@ struct ConfCheckRequest {
     Core::LintContext facts; // `facts.running` is set from the member below
     std::shared_ptr<const Core::Document> running;
     bool corosync = false; // whether the text is a corosync.conf
+    QByteArray opened = {}; // the file that the text is a draft of
 };
 
 struct ConfVerdict {
@@ -30,6 +32,7 @@ struct ConfVerdict {
     // The edit that raises config_version above all known versions; none if the text is not
     // well-formed or no higher number exists.
     std::optional<Core::TextEdit> raise;
+    Core::FormReview review;
 };
 ConfVerdict validateConfiguration(const ConfCheckRequest &question); // pure; any thread
 

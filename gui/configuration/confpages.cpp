@@ -21,8 +21,6 @@ namespace Gui
 {
 namespace
 {
-constexpr int textPage = 0;
-
 const QString edited = u"edited"_s;
 const QString committed = u"committed"_s;
 
@@ -41,8 +39,8 @@ ConfPages::ConfPages(const Theme &theme, ClusterSource &source, ConfPanel &panel
     : QObject(&panel), m_source(source), m_panel(panel), m_compare(new ConfComparePage(theme)),
       m_history(new ConfHistoryPage(theme))
 {
-    m_comparePage = panel.addPage(m_compare, [] { return tr("Compare"); });
-    m_historyPage = panel.addPage(m_history, [] { return tr("History"); });
+    panel.addPage(m_compare, [] { return tr("Compare"); });
+    panel.addPage(m_history, [] { return tr("History"); });
     connectParts();
     m_compare->compare(committed, edited);
     readHistory();
@@ -56,6 +54,11 @@ void ConfPages::connectParts()
         refreshConcurrent();
     });
     connect(&m_panel, &ConfPanel::concurrentChangeFound, this, &ConfPages::refreshConcurrent);
+    connect(&m_panel, &ConfPanel::diffRequested, this, [this] {
+        m_compare->compare(committed, edited);
+        showCompare();
+        m_panel.focusPage();
+    });
     whenLanguageChanges(m_compare, [this] { refreshSides(); });
     connect(m_history, &ConfHistoryPage::compareRequested, this,
             [this](qint64 before, qint64 after) {
@@ -71,12 +74,12 @@ void ConfPages::connectParts()
 
 void ConfPages::showCompare()
 {
-    m_panel.showPage(m_comparePage);
+    m_panel.showPage(ConfPage::Compare);
 }
 
 void ConfPages::showHistory()
 {
-    m_panel.showPage(m_historyPage);
+    m_panel.showPage(ConfPage::History);
 }
 
 void ConfPages::readHistory()
@@ -199,7 +202,7 @@ void ConfPages::loadVersion(const Core::ConfVersion &version,
         m_history->show(tl::unexpected(rollbackResult.error()));
     } else if (rollbackResult->missing.isEmpty()) {
         m_panel.setText(rollbackResult->text);
-        m_panel.showPage(textPage);
+        m_panel.showPage(ConfPage::Text);
     } else {
         auto *dialog = new ConfPasswords(versionText(version), rollbackResult->missing, m_history);
         connect(dialog, &QDialog::accepted, this, [this, dialog, version, text] {

@@ -47,7 +47,5 @@ private:
     ConfPanel &m_panel;
     ConfComparePage *const m_compare;
     ConfHistoryPage *const m_history;
-    int m_comparePage = 0; // page indexes in the panel
-    int m_historyPage = 0;
 };
 } // namespace Gui

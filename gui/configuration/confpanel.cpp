@@ -15,7 +15,9 @@
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/conffindings.h"
 #include "gui/configuration/confform.h"
+#include "gui/configuration/confformpage.h"
 #include "gui/configuration/confnotice.h"
+#include "gui/configuration/confsummary.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -40,6 +42,7 @@ ConfPanel::ConfPanel(const Theme &theme, ClusterSource &source, QWidget *parent)
     setLayout(vbox({head, m_notice, {buildPages(), 1}}, 8, {8, 0, 8, 4}));
     setMinimumHeight(240);
     connectParts();
+    connectForm();
     connect(&theme, &Theme::changed, this, &ConfPanel::update);
     whenLanguageChanges(this, [this] {
         updateFileNameLabels();
@@ -56,20 +59,20 @@ QLayout *ConfPanel::buildHeaderLayout()
               return button;
           };
     m_switcher = new Switcher(2, this);
-    auto *label = withText(new QLabel(this), [] { return tr("Version"); });
+    m_versionLabel = withText(new QLabel(this), [] { return tr("Version"); });
     m_version = new QSpinBox(this);
     m_version->setRange(1, int(Core::highestVersion));
     m_version->setKeyboardTracking(false);
     m_version->setFixedWidth(versionWidth);
-    label->setBuddy(m_version);
+    m_versionLabel->setBuddy(m_version);
     m_state = new QLabel(this);
     m_state->setProperty("role", QStringLiteral("muted"));
     m_state->setTextFormat(Qt::PlainText);
     m_state->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    QToolButton *find = link([] { return tr("Find"); },
-                             [] { return tr("Find and replace in the text (Ctrl+F)"); });
-    connect(find, &QToolButton::clicked, this, [this] {
-        showPage(0);
+    m_find = link([] { return tr("Find"); },
+                  [] { return tr("Find and replace in the text (Ctrl+F)"); });
+    connect(m_find, &QToolButton::clicked, this, [this] {
+        showPage(ConfPage::Text);
         m_text->find();
     });
     m_recipes = new ConfRecipeButton(m_theme, *m_conf, this);
@@ -82,31 +85,28 @@ QLayout *ConfPanel::buildHeaderLayout()
     m_reload = withText(linkButton(this, Qt::StrongFocus), [] { return tr("Reload"); });
     m_activate = withText(new QPushButton(this), [] { return tr("Activate…"); });
     // The status is a sentence, so it gets its own line.
-    auto *controls = new WrappingRow(hbox({m_switcher, label, m_version}),
-                                     hbox({find, m_recipes, m_secrets, m_reload, m_activate}));
+    auto *controls = new WrappingRow(hbox({m_switcher, m_versionLabel, m_version}),
+                                     hbox({m_find, m_recipes, m_secrets, m_reload, m_activate}));
     return vbox({controls, m_state}, 4);
 }
 
 QWidget *ConfPanel::buildPages()
 {
     m_pages = new QStackedWidget(this);
+    m_form = new ConfFormPage(m_theme, *m_conf, this);
     m_text = new ConfTextPage(m_theme, this);
-    m_form = new ConfForm(m_theme, this);
-    m_pages->addWidget(m_text);
     m_pages->addWidget(m_form);
-    m_titles << [] { return tr("Text"); } << [] { return tr("Form"); };
+    m_pages->addWidget(m_text);
+    m_titles << [] { return tr("Form"); } << [] { return tr("Text"); };
     return m_pages;
 }
 
 void ConfPanel::connectParts()
 {
-    connect(m_switcher, &Switcher::chosen, this, &ConfPanel::showPage);
+    connect(m_switcher, &Switcher::chosen, this, [this](int page) { showPage(ConfPage(page)); });
     connect(m_version, &QSpinBox::valueChanged, this, &ConfPanel::setVersion);
     connect(m_recipes, &ConfRecipeButton::recipeApplied, this, &ConfPanel::setText);
-    connect(m_secrets, &QToolButton::toggled, this, [this](bool shown) {
-        editor().setSecretsShown(shown);
-        m_form->setSecretsShown(shown);
-    });
+    connect(m_secrets, &QToolButton::toggled, &editor(), &ConfEditor::setSecretsShown);
     connect(m_reload, &QToolButton::clicked, m_conf, &OpenedConf::reload);
     connect(m_activate, &QPushButton::clicked, m_activation, &ConfActivation::activate);
     connect(m_notice, &ConfNotice::concurrentVersionRequested, this,
@@ -121,8 +121,6 @@ void ConfPanel::connectParts()
         if (isValidated())
             apply(fix.edits);
     });
-    connect(m_form, &ConfForm::editRequested, this,
-            [this](const ConfForm::Change &change) { apply(change(m_conf->file())); });
     m_asking.setSingleShot(true);
     connect(&m_asking, &QTimer::timeout, this, &ConfPanel::requestValidation);
     connect(&m_check, &ConfCheck::validationFinished, this, &ConfPanel::applyVerdict);
@@ -131,14 +129,40 @@ void ConfPanel::connectParts()
         connect(reader->history, &Core::ConfHistory::changed, this, &ConfPanel::revalidateDraft);
 }
 
+void ConfPanel::connectForm()
+{
+    connect(m_form, &ConfFormPage::draftRequested, this, [this](const QString &text) {
+        if (!m_conf->isReadOnly())
+            editor().replaceAll(text);
+    });
+    connect(m_form, &ConfFormPage::recipeRequested, this,
+            [this](ConfRecipeId recipe) { openRecipe(recipe); });
+    connect(m_form, &ConfFormPage::rejectedInputChanged, this, &ConfPanel::update);
+    connect(&form(), &ConfForm::textRequested, this, [this] {
+        showPage(ConfPage::Text);
+        focusPage();
+    });
+    const ConfSummary *summary = &m_form->summary();
+    connect(summary, &ConfSummary::issuesRequested, this, [this] {
+        if (!form().revealIssue())
+            showPage(ConfPage::Text);
+    });
+    connect(summary, &ConfSummary::diffRequested, this, &ConfPanel::diffRequested);
+    connect(summary, &ConfSummary::discardRequested, this, [this] {
+        focusPage(); // the button is about to be disabled
+        if (isChanged())
+            setText(files().opened());
+        m_form->dropInputs();
+    });
+    connect(summary, &ConfSummary::activationRequested, m_activation, &ConfActivation::activate);
+}
+
 // ---- the file and its text
 
 void ConfPanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    if (isOpen())
-        fillForm(); // the form is not updated while hidden
-    else
+    if (!isOpen())
         m_conf->read();
 }
 
@@ -173,6 +197,7 @@ void ConfPanel::changed()
         m_raisedAbove = 0;
     editor().setSecrets(Core::secretRanges(m_conf->file().text)); // masks pasted secrets too
     findings().setFixable(false);
+    m_form->followText();
     m_asking.start(text().size() > Core::largestClusterConf ? pause : 0);
     update();
     emit textChanged();
@@ -215,8 +240,8 @@ void ConfPanel::requestValidation()
     if (!m_conf->areFilesRead())
         return;
     m_facts = m_conf->facts();
-    m_check.validateText(
-        {m_change, m_conf->file(), m_facts, m_conf->running(), m_conf->isCorosync()});
+    m_check.validateText({m_change, m_conf->file(), m_facts, m_conf->running(),
+                          m_conf->isCorosync(), files().opened()});
 }
 
 void ConfPanel::applyVerdict(const ConfVerdict &verdict)
@@ -227,7 +252,7 @@ void ConfPanel::applyVerdict(const ConfVerdict &verdict)
     editor().showFindings(verdict.lint.findings);
     findings().show(verdict.lint.findings);
     findings().setFixable(!m_conf->isReadOnly());
-    fillForm();
+    m_form->showVerdict(verdict);
     raiseVersion();
     update();
     if (isValidated()) {
@@ -281,23 +306,24 @@ void ConfPanel::openPendingRecipe()
 
 // ---- the pages
 
-int ConfPanel::addPage(QWidget *page, std::function<QString()> title)
+void ConfPanel::addPage(QWidget *page, std::function<QString()> title)
 {
-    const int number = m_pages->addWidget(page);
+    m_pages->addWidget(page);
     m_titles << std::move(title);
     m_switcher->addChoice();
     updatePageTitles();
-    return number;
 }
 
-void ConfPanel::showPage(int page)
+void ConfPanel::showPage(ConfPage page)
 {
-    if (page < 0 || page >= m_pages->count())
+    if (int(page) >= m_pages->count())
         return;
     endReview();
-    m_switcher->choose(page);
-    m_pages->setCurrentIndex(page);
-    fillForm();
+    m_switcher->choose(int(page));
+    m_pages->setCurrentIndex(int(page));
+    if (page != ConfPage::Form) // a wrong input would block the activation out of sight
+        m_form->dropInputs();
+    update();
 }
 
 void ConfPanel::beginReview()
@@ -316,24 +342,22 @@ void ConfPanel::endReview()
     m_review->hide();
     std::exchange(m_review, nullptr)->deleteLater(); // it may be handling the Esc key
     m_pages->show();
-    fillForm();
 }
 
 // Does not use a focus proxy, which would make Tab skip the buttons above the page.
 void ConfPanel::focusPage()
 {
     QWidget *page = m_review ? m_review : m_pages->currentWidget();
-    (page == m_text ? &editor() : page)->setFocus();
+    if (page == m_text)
+        page = &editor();
+    else if (page == m_form)
+        page = &form();
+    page->setFocus();
 }
 
-void ConfPanel::fillForm()
+ConfForm &ConfPanel::form()
 {
-    if (!m_form->isVisible())
-        return;
-    if (m_conf->isCorosync())
-        m_form->show(m_conf->file().text, m_conf->isReadOnly());
-    else
-        m_form->show(m_verdict.document, m_verdict.lint.timing, m_conf->isReadOnly());
+    return m_form->form();
 }
 
 // ---- texts
@@ -344,7 +368,6 @@ void ConfPanel::updatePageTitles()
     for (const auto &title : std::as_const(m_titles))
         titles << title();
     m_switcher->setTexts(titles);
-    m_form->setAccessibleName(tr("Form"));
 }
 
 // The names depend on the cluster type, which is known from the first snapshot.
@@ -359,7 +382,13 @@ void ConfPanel::updateFileNameLabels()
 
 void ConfPanel::update()
 {
+    m_activation->setInputRejected(m_form->hasRejectedInput());
     const QString why = activationDisabledReason();
+    m_form->summary().setDraftState(isChanged() || m_form->hasRejectedInput(), why);
+    // The form has its own version and button, and never shows a password.
+    const bool onForm = m_pages->currentWidget() == m_form;
+    for (QWidget *control : QList<QWidget *>{m_versionLabel, m_version, m_find, m_activate})
+        control->setVisible(!onForm);
     m_activate->setEnabled(why.isEmpty());
     m_activate->setToolTip(why.isEmpty() ? tr("Shows the plan before anything is sent") : why);
     m_state->setText(m_conf->stateText());
@@ -370,7 +399,7 @@ void ConfPanel::update()
         m_version->setValue(int(std::min(*m_verdict.version, Core::highestVersion)));
     m_version->setEnabled(editable && m_verdict.version);
     m_reload->setVisible(m_conf->source().confReader());
-    m_secrets->setVisible(!m_conf->isReadOnly());
+    m_secrets->setVisible(!m_conf->isReadOnly() && !onForm);
     m_recipes->setVisible(!m_conf->isReadOnly());
     m_recipes->setEnabled(
         editable && (m_conf->isCorosync() ? m_verdict.lint.wellFormed : !!m_verdict.document));

@@ -5,6 +5,7 @@
 #include "gui/base/clusterview.h"
 #include "gui/configuration/confactivation.h"
 #include "gui/configuration/confcheck.h"
+#include "gui/configuration/confpage.h"
 #include "gui/configuration/confrecipebutton.h"
 #include "gui/configuration/conftextpage.h"
 
@@ -19,6 +20,7 @@ namespace Gui
 {
 class ConfChanges;
 class ConfForm;
+class ConfFormPage;
 class ConfNotice;
 class Switcher;
 
@@ -34,9 +36,9 @@ public:
 
     void show(const ClusterView &view); // call it for each new snapshot
 
-    // Adds a page beside the editor. `title` is called again after each language change.
-    int addPage(QWidget *page, std::function<QString()> title); // returns its index
-    void showPage(int page);
+    // Adds the next page of ConfPage. `title` is called again after each language change.
+    void addPage(QWidget *page, std::function<QString()> title);
+    void showPage(ConfPage page);
     void focusPage(); // gives the current page the keyboard focus
     // Shows the changes of the draft in place of the current page, for review beside their plan.
     void beginReview();
@@ -56,7 +58,7 @@ public:
 
     ConfEditor &editor() { return m_text->editor(); }
     ConfFindings &findings() { return m_text->findings(); }
-    ConfForm &form() { return *m_form; }
+    ConfForm &form();
     const ConfVerdict &verdict() const { return m_verdict; } // may be for an older text
     // Returns true if verdict() applies to the current text.
     bool isValidated() const { return m_verdict.change == m_change; }
@@ -75,6 +77,7 @@ public:
 
 signals:
     void activationRequested(const Core::Planner &planner);
+    void diffRequested(); // between the committed file and the draft
     void textChanged();
     void validationFinished(); // verdict() is now up to date
     void fileRead(); // files() has changed
@@ -87,6 +90,7 @@ private:
     QLayout *buildHeaderLayout();
     QWidget *buildPages();
     void connectParts();
+    void connectForm();
     void open(bool same);
     void changed();
     void apply(const QList<Core::TextEdit> &edits); // does nothing if read-only
@@ -96,7 +100,6 @@ private:
     void raiseVersion();
     void setVersion(int version);
     void openPendingRecipe();
-    void fillForm();
     void updateFileNameLabels();
     void updatePageTitles();
     void update();
@@ -115,9 +118,11 @@ private:
     std::optional<std::pair<ConfRecipeId, int>> m_pendingRecipe;
 
     Switcher *m_switcher = nullptr;
+    QLabel *m_versionLabel = nullptr;
     QSpinBox *m_version = nullptr;
     QLabel *m_state = nullptr;
     ConfRecipeButton *m_recipes = nullptr;
+    QToolButton *m_find = nullptr;
     QToolButton *m_secrets = nullptr;
     QToolButton *m_reload = nullptr;
     QPushButton *m_activate = nullptr;
@@ -125,7 +130,7 @@ private:
     QStackedWidget *m_pages = nullptr;
     QList<std::function<QString()>> m_titles;
     ConfTextPage *m_text = nullptr;
-    ConfForm *m_form = nullptr;
+    ConfFormPage *m_form = nullptr;
     ConfChanges *m_review = nullptr;
 };
 } // namespace Gui

@@ -127,8 +127,8 @@ QStringList Tour::pageNames()
 void Tour::addPageStep(const QString &page)
 {
     if (page == u"diff") {
-        addConfigurationStep({}, 0); // the draft needs the loaded file
-        return addConfigurationStep(page, 2);
+        addConfigurationStep({}, ConfPage::Text); // the draft needs the loaded file
+        return addConfigurationStep(page, ConfPage::Compare);
     }
     const auto show = [this, page] {
         if (page == u"action-sheet")
@@ -206,13 +206,13 @@ void Tour::addWindowSteps()
     });
 }
 
-void Tour::addConfigurationStep(const QString &name, int page)
+void Tour::addConfigurationStep(const QString &name, ConfPage page)
 {
     addWindow(
         name,
         [this, page] {
             m_window.showPanel(QStringLiteral("configuration"));
-            TourSamples::setDraft(*m_window.configuration(), page == 2);
+            TourSamples::setDraft(*m_window.configuration(), page == ConfPage::Compare);
             m_window.configuration()->showPage(page);
         },
         [this] {
@@ -225,10 +225,10 @@ void Tour::addConfigurationStep(const QString &name, int page)
 // The form, the comparison with a draft, the version history and the editor.
 void Tour::addConfigurationSteps()
 {
-    addConfigurationStep(QStringLiteral("configuration-form"), 1);
-    addConfigurationStep(QStringLiteral("configuration-compare"), 2);
-    addConfigurationStep(QStringLiteral("configuration-history"), 3);
-    addConfigurationStep(QStringLiteral("configuration-text"), 0);
+    addConfigurationStep(QStringLiteral("configuration-form"), ConfPage::Form);
+    addConfigurationStep(QStringLiteral("configuration-compare"), ConfPage::Compare);
+    addConfigurationStep(QStringLiteral("configuration-history"), ConfPage::History);
+    addConfigurationStep(QStringLiteral("configuration-text"), ConfPage::Text);
 }
 
 // The graphs at a short and a long range, the rate of one resource, and the policies.

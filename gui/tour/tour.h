@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/config/settings.h"
+#include "gui/configuration/confpage.h"
 #include "gui/window/mainwindow.h"
 
 #include <QPointer>
@@ -38,7 +39,7 @@ private:
         std::function<bool()> ready{};
     };
     void addPageStep(const QString &page);
-    void addConfigurationStep(const QString &name, int page);
+    void addConfigurationStep(const QString &name, ConfPage page);
     void addWindowSteps();
     void addDrbdSteps();
     void addConfigurationSteps();

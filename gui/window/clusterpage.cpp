@@ -399,7 +399,7 @@ void ClusterPage::connectFailover()
     connect(m_failover, &FailoverPage::recipeRequested, this, [this](ConfRecipeId id, int guest) {
         m_pages->showPage(QStringLiteral("configuration"));
         if (ConfPanel *panel = m_configurations->panel(m_clusters.currentName())) {
-            panel->showPage(0);
+            panel->showPage(ConfPage::Form);
             panel->openRecipeWhenReady(id, guest);
         }
     });

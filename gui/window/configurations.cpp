@@ -48,7 +48,7 @@ void Configurations::requestHaRecipe(int guest, bool underHa)
     auto *panel = qobject_cast<ConfPanel *>(currentWidget());
     if (!panel)
         return;
-    panel->showPage(0);
+    panel->showPage(ConfPage::Form);
     panel->openRecipeWhenReady(underHa ? ConfRecipeId::GuestUnderHa : ConfRecipeId::GuestOutOfHa,
                                guest);
 }

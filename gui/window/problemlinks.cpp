@@ -56,7 +56,7 @@ void linkProblemsPage(MainWindow &window)
         } else if (problem.id().startsWith(u"configuration.warning:C05")) {
             emit window.page().failover().recipeRequested(ConfRecipeId::SecondMethod, 0);
         } else if (configuration && problem.kind == Core::ProblemKind::ConfigurationWarning) {
-            configuration->showPage(0);
+            configuration->showPage(ConfPage::Text);
             configuration->findings().reveal(problem.title);
             if (!problem.nextStep.isEmpty())
                 configuration->findings().fixWhenReady(problem.title);

@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/gui/confpictures.h"
 
+#include "core/stack/stacks.h"
 #include "gui/actions/actionsheet.h"
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/configuration/confrecipes.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/formkeys.h"
 
 #include <QLineEdit>
 #include <QMessageBox>
@@ -32,6 +34,49 @@ void paint(QWidget &widget, const QDir &folder, const QString &name)
     widget.grab().save(folder.filePath(name));
 }
 
+// The form with a change, and with a wrong input.
+void paintForm(Gui::Theme &theme, ConfSample::Source &source, const QDir &folder,
+               const QString &name)
+{
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.resize(1280, 800);
+    window.show();
+    window.showPanel(QStringLiteral("configuration"));
+    const Gui::ConfPanel &panel = *window.configuration();
+    const auto graded = [&] { return panel.isOpen() && panel.isValidated(); };
+    if (!QTest::qWaitFor(graded))
+        return;
+    FormKeys keys(window);
+    keys.type(QStringLiteral("token"), QStringLiteral("15"));
+    const QString address = panel.text().startsWith('<')
+        ? QStringLiteral("node/1/method/0/0/ipaddr")
+        : QStringLiteral("node/1/ring0_addr");
+    keys.type(address, QStringLiteral("10.9.0.2/24"));
+    if (QTest::qWaitFor(graded))
+        paint(window, folder, name);
+}
+
+void paintForms(Gui::Theme &theme, const QDir &folder, const QString &ending)
+{
+    ConfSample::Source cman(confWithLintProblems().replace("ipmi3", "ipmi2"));
+    paintForm(theme, cman, folder, QStringLiteral("conf-form-cman-") + ending);
+    ConfSample::Source corosync(
+        QByteArray(
+            "totem {;version: 2;cluster_name: pve-ha;config_version: 12;token: 3000;"
+            "consensus: 3600;};nodelist {;node {;name: node1;nodeid: 1;ring0_addr: 10.9.0.1;};"
+            "node {;name: node2;nodeid: 2;ring0_addr: 10.9.0.2;};};quorum {;"
+            "provider: corosync_votequorum;device {;model: net;votes: 1;net {;host: qs;};};};")
+            .replace(';', '\n'));
+    Core::ClusterSnapshot now = *corosync.snapshot();
+    for (const int id : {1, 2})
+        now.machines[SampleCluster::node(id)].providers
+            = {QStringLiteral("corosync"), QStringLiteral("proxmoxve")};
+    ++now.revision;
+    corosync.publish(Core::withDetectedStack(now));
+    paintForm(theme, corosync, folder, QStringLiteral("conf-form-corosync-") + ending);
+}
+
 void paintWindow(Gui::Theme &theme, const QSize &size, const QDir &folder, const QString &ending)
 {
     ConfSample::Source source;
@@ -49,10 +94,9 @@ void paintWindow(Gui::Theme &theme, const QSize &size, const QDir &folder, const
     if (!QTest::qWaitFor(graded))
         return;
     const QString name = QStringLiteral("conf-%1-%2-") + ending;
-    paint(window, folder, name.arg(QStringLiteral("text")).arg(size.width()));
-    panel.showPage(1);
     paint(window, folder, name.arg(QStringLiteral("form")).arg(size.width()));
-    panel.showPage(0);
+    panel.showPage(Gui::ConfPage::Text);
+    paint(window, folder, name.arg(QStringLiteral("text")).arg(size.width()));
     panel.activate();
     paint(window, folder, name.arg(QStringLiteral("review")).arg(size.width()));
     if (Gui::ActionSheet *sheet = window.actionCenter().sheet())
@@ -85,6 +129,7 @@ void paintWindow(Gui::Theme &theme, const QSize &size, const QDir &folder, const
 
 void paintConfiguration(Gui::Theme &theme, const QDir &folder, const QString &ending)
 {
+    paintForms(theme, folder, ending);
     paintWindow(theme, {1280, 800}, folder, ending);
     paintWindow(theme, {1920, 1080}, folder, ending);
 }

@@ -168,7 +168,10 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     const QTemporaryDir place;
     Core::Journal journal(place.filePath(QStringLiteral("journal.db")));
     write(journal);
+    const QByteArray running
+        = ConfSample::fenced(12).replace(R"(lanplus="1")", R"(lanplus="1" cipher="3")");
     Measured<ConfSample::Source> source;
+    source.committed = running;
     source.publish(completed(SampleCluster::healthy()));
     FakeAction::Source actions;
     Gui::MainWindow window(theme);
@@ -201,7 +204,10 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
 // A fence delay is added to node1, and its activation awaits the confirmation.
 void paintConfigurationChange(Gui::Theme &theme, const QDir &folder)
 {
+    const QByteArray running
+        = ConfSample::fenced(12).replace(R"(lanplus="1")", R"(lanplus="1" cipher="3")");
     Measured<ConfSample::Source> source;
+    source.committed = running;
     source.publish(completed(SampleCluster::healthy()));
     FakeAction::Source actions;
     Gui::MainWindow window(theme);
@@ -211,11 +217,11 @@ void paintConfigurationChange(Gui::Theme &theme, const QDir &folder)
     window.showPanel(QStringLiteral("configuration"));
     Gui::ConfPanel &panel = *window.configuration();
     require("the file", [&] { return panel.isOpen() && panel.isValidated(); });
-    panel.setText(ConfSample::fenced(13).replace(R"(<device name="ipmi1"/>)",
-                                                 R"(<device name="ipmi1" delay="15"/>)"));
+    panel.setText(QByteArray(running)
+                      .replace(R"(<device name="ipmi1"/>)", R"(<device name="ipmi1" delay="15"/>)")
+                      .replace("<fencedevices>", R"(<totem token="20000"/><fencedevices>)"));
     settle();
     require("the validation", [&] { return panel.isValidated(); });
-    panel.activate();
     save(panel, folder, QStringLiteral("configuration"));
 }
 

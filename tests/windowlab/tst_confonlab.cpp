@@ -8,6 +8,7 @@
 #include "gui/configuration/confrecipes.h"
 #include "gui/window/mainwindow.h"
 #include "tests/corelab/quorumdisk.h"
+#include "tests/gui/formkeys.h"
 #include "tests/testmain.h"
 
 #include <QFile>
@@ -18,13 +19,14 @@ using namespace Core;
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-// Tests three changes from the window on a simulated cluster: adding fencing for both nodes to a
-// cluster.conf, adding a quorum disk to a two-node one, and the rescue when no node has quorum.
+// Tests changes from the window on a simulated cluster: a setting, adding fencing for both nodes to
+// a cluster.conf, adding a quorum disk to a two-node one, and the rescue when no node has quorum.
 class TstConfOnLab : public QObject
 {
     Q_OBJECT
 private slots:
     void fencingIsAddedAndRunsOnBothNodes();
+    void theKeyboardAloneChangesASetting();
     void quorumDiskIsAddedAndClustatShowsIt();
     void withoutQuorumTheRescueIsOfferedAndVerified();
 
@@ -185,6 +187,33 @@ void TstConfOnLab::fencingIsAddedAndRunsOnBothNodes()
             return quorum.value && quorum.value->configVersion == raised;
         }));
     }
+    QVERIFY(m_lab->within([&] { return !panel.isChanged(); }));
+    close();
+}
+
+void TstConfOnLab::theKeyboardAloneChangesASetting()
+{
+    m_lab = std::make_unique<Testing::OpenLab>();
+    QVERIFY2(m_lab->up(), m_lab->lastOutput().constData());
+    open();
+    const ConfPanel &panel = *m_window->configuration();
+    FormKeys keys(*m_window);
+    QVERIFY(keys.type(u"node/1/method/0/0/delay"_s, u"7 s"_s));
+    QVERIFY(keys.press(u"fix/node/1/method/0/0/delay"_s));
+    QVERIFY(keys.press(u"activate"_s));
+    auto *sheet = m_window->findChild<ActionSheet *>();
+    QVERIFY(sheet && panel.review() && panel.review()->lines().contains(u"delay=\"7\""_s));
+    const QByteArray wanted = panel.text();
+    QVERIFY(keys.type(u"reason"_s, u"node2 boots slowly"_s));
+    for (int times = 0; times < 5 && (times == 0 || sheet->isAwaitingConfirmation()); ++times) {
+        QVERIFY2(sheet->disabledReason().isEmpty(), qPrintable(sheet->disabledReason()));
+        QVERIFY(keys.press(u"confirm"_s) && sheet->record());
+        m_lab->within(
+            [&] { return sheet->isAwaitingConfirmation() || sheet->record()->outcome(); });
+    }
+    QVERIFY(sheet->record()->outcome() && sheet->record()->outcome()->kind == OutcomeKind::Done);
+    for (const QString &node : {u"node1"_s, u"node2"_s})
+        QCOMPARE(fileOn(node), wanted);
     QVERIFY(m_lab->within([&] { return !panel.isChanged(); }));
     close();
 }

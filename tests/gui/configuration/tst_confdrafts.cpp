@@ -25,6 +25,7 @@ struct Desk {
             window.addCluster(name, name == u"north"_s ? north : south);
             window.show();
             window.showPanel(u"configuration"_s);
+            window.configuration()->showPage(ConfPage::Text);
         }
     }
     bool waitUntilBothOpen()

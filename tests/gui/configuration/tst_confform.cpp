@@ -1,21 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "gui/configuration/confchanges.h"
 #include "gui/configuration/confeditor.h"
-#include "gui/configuration/conffindbar.h"
 #include "gui/configuration/confform.h"
 #include "gui/configuration/confpanel.h"
-#include "gui/configuration/confrecipes.h"
-#include "gui/configuration/conftimingline.h"
+#include "gui/configuration/confsummary.h"
 #include "gui/window/mainwindow.h"
 #include "tests/bench/conftexts.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/formkeys.h"
 #include "tests/testmain.h"
 
+#include <QAccessible>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
-#include <QSpinBox>
 #include <QTest>
 #include <QToolButton>
 
@@ -25,336 +23,193 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+const QString address = u"node/1/method/0/0/ipaddr"_s;
+const QString password = u"node/1/method/0/0/passwd"_s;
+
 struct Desk {
     explicit Desk(const QByteArray &file = ConfSample::fenced(12)) : source(file), window(theme)
     {
         window.addCluster(u"pve-ha"_s, source);
+        window.resize(1280, 800);
         window.show();
         window.showPanel(u"configuration"_s);
+        QVERIFY(waitForValidation());
     }
     ConfPanel &panel() { return *window.configuration(); }
-    ConfForm &form() // also shows the form
-    {
-        panel().showPage(1);
-        return panel().form();
-    }
     bool waitForValidation()
     {
-        return QTest::qWaitFor([this] { return panel().isOpen() && panel().isValidated(); },
-                               10'000);
+        const bool done
+            = QTest::qWaitFor([this] { return panel().isOpen() && panel().isValidated(); }, 10'000);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        return done;
     }
-    // Fills in a field and leaves it, as a user would.
-    void fill(const QString &element, const QString &naming, const QString &attribute,
-              const QString &value)
+    QLineEdit *field(const QString &id) { return panel().form().findChild<QLineEdit *>(id); }
+    template <typename Part> QString textOf()
     {
-        QLineEdit *field = form().field(element, naming, attribute);
-        QVERIFY2(field, qPrintable(element + u' ' + naming + u' ' + attribute));
-        field->setText(value);
-        emit field->editingFinished();
-    }
-    QToolButton *button(const QString &text)
-    {
-        for (QToolButton *one : form().findChildren<QToolButton *>()) {
-            if (one->text() == text)
-                return one;
+        QStringList texts;
+        if (waitForValidation()) {
+            for (const QLabel *label :
+                 panel().findChild<Part *>()->template findChildren<QLabel *>())
+                texts << label->text();
         }
-        return nullptr;
+        return texts.join(u'\n');
     }
 
     Gui::Theme theme;
     ConfSample::Source source;
     MainWindow window;
 };
-
-QuorumTiming timing(int tokenSeconds, int tko)
-{
-    QuorumTiming made;
-    made.token = std::chrono::seconds(tokenSeconds);
-    made.tko = tko;
-    made.masterWait = tko / 2 + 1;
-    made.upgradeWait = 2;
-    return made;
-}
 } // namespace
 
 class TstConfForm : public QObject
 {
     Q_OBJECT
 private slots:
-    void aFieldChangesOnlyItsAttribute();
-    void clearingAFieldRemovesItsAttribute();
-    void textEditsAppearInTheForm();
-    void theFormIsBuiltWhenFirstShown();
-    void theFormIsRefreshedWhenShownAgain();
-    void aThemeChangeKeepsTheFields();
-    void elementsAreAddedAndRemoved();
-    void aMalformedTextHasNoForm();
-    void fieldsHaveWordsAndUnits();
-    void tooManyElementsShowANoticeInstead();
-    void passwordsAreHiddenInTheForm();
-    void theTimingLineExplainsTheTimeouts_data();
-    void theTimingLineExplainsTheTimeouts();
-    void aRecipeShowsItsChangesAndIsUndone();
-    void anInapplicableRecipeShowsTheReason();
-    void manyRecipeFieldsKeepTheirHeight();
-    void aComparisonShowsNoPassword();
-    void findsAndReplacesText();
-    void aCompletionPutsTheCaretBetweenTheQuotes();
-};
+    void aRetypedValueKeepsItsPlaceAndRaisesTheVersion()
+    {
+        Desk desk;
+        FormKeys keys(desk.window);
+        QVERIFY(keys.type(address, u"10.9.0.9"_s));
+        QCOMPARE(desk.panel().text(), ConfSample::fenced(13).replace("10.9.0.2", "10.9.0.9"));
+        const QString summary = desk.textOf<ConfSummary>();
+        for (const QString &part : {u"Version 12 → 13"_s, u"Address (ipmi2)"_s,
+                                    u"10.9.0.2 → 10.9.0.9"_s, u"Takes effect immediately"_s})
+            QVERIFY2(summary.contains(part), qPrintable(summary));
+        QVERIFY(keys.type(address, u"10.9.0.2"_s));
+        QVERIFY(!desk.panel().isChanged());
+    }
 
-void TstConfForm::aFieldChangesOnlyItsAttribute()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    desk.fill(u"fencedevice"_s, u"ipmi2"_s, u"ipaddr"_s, u"10.9.0.9"_s);
-    QVERIFY(desk.waitForValidation());
-    QTRY_VERIFY(desk.panel().text().contains("config_version=\"13\""));
-    QByteArray wanted = ConfSample::fenced(13);
-    wanted.replace("10.9.0.2", "10.9.0.9");
-    QCOMPARE(desk.panel().text(), wanted);
-}
+    void aWrongInputStaysOutOfTheDraftUntilItIsFixed()
+    {
+        Desk desk;
+        FormKeys keys(desk.window);
+        QVERIFY(keys.type(u"token"_s, u"54 s"_s));
+        QVERIFY(desk.textOf<ConfForm>().contains(u"without a unit"_s));
+        QVERIFY(desk.field(u"token"_s)->accessibleDescription().contains(u"without a unit"_s));
+        QVERIFY(!desk.panel().isChanged());
+        QVERIFY(keys.type(address, u"bmc2"_s) && desk.waitForValidation());
+        QCOMPARE(desk.field(u"token"_s)->text(), u"54 s"_s);
+        QCOMPARE(desk.panel().activationDisabledReason(), u"Correct the marked field first."_s);
+        QVERIFY(keys.press(u"fix/token"_s) && desk.waitForValidation());
+        QCOMPARE(keys.focus(), desk.field(u"token"_s));
+        QCOMPARE(desk.field(u"token"_s)->text(), u"54"_s);
+        QVERIFY(desk.panel().text().contains("<totem token=\"54000\"/>"));
+        QCOMPARE(desk.panel().activationDisabledReason(), QString());
+    }
 
-void TstConfForm::clearingAFieldRemovesItsAttribute()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    desk.fill(u"fencedevice"_s, u"ipmi1"_s, u"lanplus"_s, QString());
-    QTRY_VERIFY(desk.panel().text().contains("config_version=\"13\""));
-    QByteArray wanted = ConfSample::fenced(13);
-    const qsizetype at = wanted.indexOf(" lanplus=\"1\"");
-    QCOMPARE(desk.panel().text(), wanted.remove(at, 12));
-}
+    void theFixOfARuleIsBesideItsField()
+    {
+        Desk desk;
+        FormKeys keys(desk.window);
+        QVERIFY(keys.press(u"fix/node/0/method/0/0/delay"_s) && desk.waitForValidation());
+        QCOMPARE(desk.field(u"node/0/method/0/0/delay"_s)->text(), u"15"_s);
+        QVERIFY(desk.textOf<ConfSummary>().contains(u"node1 is fenced later"_s));
+    }
 
-void TstConfForm::textEditsAppearInTheForm()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    QByteArray other = ConfSample::fenced(30);
-    desk.panel().setText(other.replace("10.9.0.1", "10.9.0.77"));
-    QVERIFY(desk.waitForValidation());
-    QCOMPARE(desk.form().field(u"fencedevice"_s, u"ipmi1"_s, u"ipaddr"_s)->text(), u"10.9.0.77"_s);
-}
+    void discardingRestoresTheFileAndTheFields()
+    {
+        Desk desk;
+        FormKeys keys(desk.window);
+        QVERIFY(keys.type(u"token"_s, u"x"_s) && keys.type(address, u"bmc2"_s));
+        QVERIFY(keys.press(u"discard"_s) && desk.waitForValidation());
+        QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
+        QCOMPARE(desk.field(u"token"_s)->text() + desk.field(address)->text(), u"10.9.0.2"_s);
+    }
 
-void TstConfForm::theFormIsBuiltWhenFirstShown()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    QVERIFY(desk.panel().form().findChildren<QLineEdit *>().isEmpty());
-    QVERIFY(desk.form().field(u"fencedevice"_s, u"ipmi1"_s, u"ipaddr"_s));
-}
+    void aMethodIsAddedAndRemoved()
+    {
+        Desk desk;
+        FormKeys keys(desk.window);
+        QVERIFY(keys.press(u"node/0/add/1"_s));
+        QVERIFY(desk.textOf<ConfForm>().contains(u"has no address"_s));
+        QVERIFY(desk.panel().form().isAncestorOf(keys.focus()));
+        QVERIFY(keys.type(u"node/0/method/1/0/ipaddr"_s, u"10.9.0.8"_s));
+        QVERIFY(keys.type(u"node/0/method/1/0/port"_s, u"4"_s));
+        QVERIFY(desk.panel().text().contains("<device name=\"pdu1\" port=\"4\"/>"));
+        QVERIFY(keys.press(u"node/0/method/1/remove/2"_s));
+        QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
+    }
 
-void TstConfForm::aThemeChangeKeepsTheFields()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    const QPointer<QLineEdit> field = desk.form().field(u"fencedevice"_s, u"ipmi1"_s, u"ipaddr"_s);
-    QVERIFY(field);
-    desk.theme.choose(desk.theme.dark() ? ThemeChoice::Light : ThemeChoice::Dark);
-    QVERIFY(field);
-}
+    void aRepeatedClickRemovesOneGuest()
+    {
+        Desk desk(ConfSample::fenced(12).replace("</rm>", "<pvevm vmid='101'/></rm>"));
+        QVERIFY(FormKeys(desk.window).press(u"fold/guests"_s));
+        auto *remove = desk.panel().findChild<QToolButton *>(u"guest/0/remove/100"_s);
+        remove->click();
+        remove->click();
+        QVERIFY(!desk.panel().text().contains("\"100\"") && desk.panel().text().contains("'101'"));
+    }
 
-void TstConfForm::theFormIsRefreshedWhenShownAgain()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    desk.panel().showPage(1);
-    desk.window.showPanel(u"guests"_s);
-    desk.panel().setText(ConfSample::fenced(30).replace("10.9.0.1", "10.9.0.77"));
-    QVERIFY(desk.waitForValidation());
-    desk.window.showPanel(u"configuration"_s);
-    QTRY_VERIFY(desk.panel().isVisible());
-    QCOMPARE(desk.panel().form().field(u"fencedevice"_s, u"ipmi1"_s, u"ipaddr"_s)->text(),
-             u"10.9.0.77"_s);
-}
+    void anErrorInTheTextOpensItsFold()
+    {
+        Desk desk;
+        QVERIFY(!desk.field(u"node/1/nodeid"_s));
+        desk.window.showPanel(u"guests"_s);
+        desk.panel().setText(ConfSample::fenced(30).replace("nodeid=\"2\"", "nodeid=\"1\""));
+        QVERIFY(desk.waitForValidation());
+        desk.window.showPanel(u"configuration"_s);
+        QVERIFY(desk.field(u"node/1/nodeid"_s)->accessibleDescription().contains(u"both have"_s));
+    }
 
-void TstConfForm::elementsAreAddedAndRemoved()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    QVERIFY(desk.button(u"Add a guest"_s));
-    desk.button(u"Add a guest"_s)->click();
-    QVERIFY(desk.waitForValidation());
-    desk.fill(u"pvevm"_s, QString(), u"vmid"_s, u"101"_s);
-    QVERIFY(desk.waitForValidation());
-    QCOMPARE(desk.panel()
-                 .verdict()
-                 .document->children(desk.panel().verdict().document->indexOf({u"rm"}), u"pvevm")
-                 .size(),
-             2);
-    for (QToolButton *one : desk.form().findChildren<QToolButton *>()) {
-        if (one->accessibleName() == u"Remove pvevm 100"_s) {
-            one->click();
-            break;
+    void aPasswordIsReplacedButNeverShown()
+    {
+        Desk desk;
+        FormKeys keys(desk.window);
+        QCOMPARE(desk.field(password)->text(), QString());
+        QVERIFY(keys.type(password, u"n3w<"_s));
+        QCOMPARE(desk.field(password)->echoMode(), QLineEdit::Password);
+        QVERIFY(desk.panel().text().contains("passwd=\"n3w&lt;\""));
+        QVERIFY(!(desk.textOf<ConfForm>() + desk.textOf<ConfSummary>()).contains(u"n3w"_s));
+        QVERIFY(keys.type(password, {}));
+        QVERIFY(!desk.panel().isChanged());
+    }
+
+    void everyControlHasItsOwnAccessibleName()
+    {
+        Desk desk;
+        FormKeys keys(desk.window);
+        for (const QString &fold : {u"node/0/identity"_s, u"guests"_s, u"advanced"_s})
+            QVERIFY(keys.press(u"fold/"_s + fold));
+        QVERIFY(desk.waitForValidation());
+        QStringList names;
+        for (QWidget *control : desk.panel().form().findChildren<QWidget *>()) {
+            if (control->focusPolicy() == Qt::NoFocus || !control->isVisible())
+                continue;
+            const QString name = control->accessibleName();
+            QVERIFY(
+                !QAccessible::queryAccessibleInterface(control)->text(QAccessible::Name).isEmpty());
+            QVERIFY2(qobject_cast<QToolButton *>(control)
+                         || !(name.isEmpty() || names.contains(name)),
+                     qPrintable(control->objectName()));
+            names << name;
         }
+        QVERIFY(names.contains(u"Token timeout, in seconds"_s));
     }
-    QVERIFY(desk.waitForValidation());
-    QVERIFY(!desk.panel().text().contains("vmid=\"100\""));
-    QVERIFY(desk.panel().text().contains("vmid=\"101\""));
-}
 
-void TstConfForm::fieldsHaveWordsAndUnits()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    QStringList labels;
-    for (const QLabel *label : desk.form().findChildren<QLabel *>())
-        labels << label->text();
-    QVERIFY(labels.contains(u"Delay (s)"_s));
-    QCOMPARE(labels.filter(QRegularExpression(u"^\\s*[<a-z]"_s)), QStringList());
-}
-
-void TstConfForm::aMalformedTextHasNoForm()
-{
-    Desk desk("<cluster name=\"x\"><cman></cluster>");
-    QVERIFY(desk.waitForValidation());
-    QVERIFY(desk.form().findChildren<QLineEdit *>().isEmpty());
-    QVERIFY(!desk.panel().openRecipe(ConfRecipeId::GuestUnderHa));
-}
-
-void TstConfForm::tooManyElementsShowANoticeInstead()
-{
-    Desk desk(BenchText::conf(2, 600));
-    QVERIFY(desk.waitForValidation());
-    QVERIFY(desk.form().findChildren<QLineEdit *>().isEmpty());
-    const auto *noticeLabel = desk.form().findChild<QLabel *>();
-    QVERIFY(noticeLabel && noticeLabel->text().contains(u"500"_s));
-    desk.panel().setText(BenchText::conf(2, 200));
-    QVERIFY(desk.waitForValidation());
-    QVERIFY(desk.form().field(u"pvevm"_s, u"299"_s, u"autostart"_s));
-}
-
-void TstConfForm::passwordsAreHiddenInTheForm()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    const auto *field = desk.form().field(u"fencedevice"_s, u"ipmi1"_s, u"passwd"_s);
-    QVERIFY(field);
-    QCOMPARE(field->echoMode(), QLineEdit::Password);
-    desk.form().setSecretsShown(true);
-    QCOMPARE(field->echoMode(), QLineEdit::Normal);
-}
-
-void TstConfForm::theTimingLineExplainsTheTimeouts_data()
-{
-    QTest::addColumn<int>("token");
-    QTest::addColumn<QString>("expected");
-    QTest::newRow("outlasts") << 54 << u"The timeout is sufficient"_s;
-    QTest::newRow("tight") << 20 << u"The margin is small"_s;
-    QTest::newRow("short") << 12 << u"Too short"_s;
-}
-
-void TstConfForm::theTimingLineExplainsTheTimeouts()
-{
-    QFETCH(int, token);
-    QFETCH(QString, expected);
-    const Gui::Theme theme;
-    ConfTimingLine line(theme);
-    line.show(timing(token, 10));
-    QVERIFY2(line.accessibleDescription().contains(expected), qPrintable(line.sentence()));
-    line.resize(line.sizeHint());
-    QVERIFY(!line.grab().isNull());
-    line.show(std::nullopt);
-    QVERIFY(line.isHidden());
-}
-
-void TstConfForm::aRecipeShowsItsChangesAndIsUndone()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    auto *dialog
-        = qobject_cast<ConfRecipeDialog *>(desk.panel().openRecipe(ConfRecipeId::GuestUnderHa));
-    QVERIFY(dialog);
-    dialog->findChild<QSpinBox *>()->setValue(107);
-    QVERIFY2(dialog->recipe().has_value(), qPrintable(dialog->refusal()));
-    QVERIFY(dialog->changes().lines().contains(u"vmid=\"107\""_s));
-    QCOMPARE(desk.panel().text(), ConfSample::fenced(12)); // only a preview
-    dialog->accept();
-    QVERIFY(desk.panel().text().contains("vmid=\"107\""));
-    QVERIFY(desk.panel().text().contains("config_version=\"13\""));
-    desk.panel().editor().undo();
-    QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
-}
-
-void TstConfForm::anInapplicableRecipeShowsTheReason()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    for (const ConfRecipeId recipe : {ConfRecipeId::FenceByBmc, ConfRecipeId::QuorumDisk}) {
-        auto *dialog = qobject_cast<ConfRecipeDialog *>(desk.panel().openRecipe(recipe));
-        QVERIFY(dialog);
-        QVERIFY(!dialog->recipe()); // methods already exist; the disk has no label yet
-        QVERIFY(!dialog->refusal().isEmpty());
-        dialog->reject();
+    void aThemeChangeKeepsTheFields()
+    {
+        Desk desk;
+        const QPointer<QLineEdit> field = desk.field(address);
+        desk.theme.choose(desk.theme.dark() ? ThemeChoice::Light : ThemeChoice::Dark);
+        QVERIFY(field && field == desk.field(address));
     }
-    QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
-}
 
-void TstConfForm::manyRecipeFieldsKeepTheirHeight()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    QDialog *dialog = desk.panel().openRecipe(ConfRecipeId::SecondMethod);
-    QVERIFY(dialog && QTest::qWaitForWindowExposed(dialog));
-    QVERIFY(dialog->height() <= 768);
-    for (const QLineEdit *field : dialog->findChildren<QLineEdit *>())
-        QVERIFY(field->height() >= field->sizeHint().height());
-    dialog->reject();
-}
+    void aMalformedTextLeadsToTheEditor()
+    {
+        Desk desk("<cluster name=\"x\"><cman></cluster>");
+        QVERIFY(desk.textOf<ConfForm>().contains(u"not well-formed"_s));
+        QVERIFY(!desk.panel().openRecipe(ConfRecipeId::GuestUnderHa));
+        desk.panel().form().findChild<QToolButton *>()->click();
+        QVERIFY(desk.panel().editor().isVisible());
+    }
 
-void TstConfForm::aComparisonShowsNoPassword()
-{
-    const Gui::Theme theme;
-    ConfChanges changes(theme);
-    QByteArray other = ConfSample::fenced(13);
-    other.replace("s3cret", "0ther");
-    changes.show(ConfSample::fenced(12), other);
-    const QString all = changes.lines() + changes.sentences().join(u' ');
-    QVERIFY(changes.lines().contains(u"passwd=\"***\""_s));
-    QVERIFY(!all.contains(u"s3cret"_s) && !all.contains(u"0ther"_s));
-}
-
-void TstConfForm::findsAndReplacesText()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    ConfEditor &editor = desk.panel().editor();
-    auto *bar = desk.panel().findChild<ConfFindBar *>();
-    bar->findChild<QLineEdit *>(u"findWords"_s)->setText(u"FENCE_ipmilan"_s);
-    QVERIFY(bar->find(true));
-    QCOMPARE(editor.selectedText(), u"fence_ipmilan"_s);
-    bar->findChild<QLineEdit *>(u"replaceWords"_s)->setText(u"fence_ilo4"_s);
-    QCOMPARE(bar->replaceAll(), 2);
-    QVERIFY(!editor.text().contains(u"fence_ipmilan"_s));
-    QVERIFY(!bar->find(true));
-    QVERIFY(desk.waitForValidation());
-    while (editor.isUndoAvailable())
-        editor.undo();
-    QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
-    editor.setSelection(5, 0, 5, 200); // contains a password, so it is not copied to the search bar
-    bar->open();
-    QVERIFY(!bar->findChild<QLineEdit *>(u"findWords"_s)->text().contains(u"s3cret"_s));
-}
-
-void TstConfForm::aCompletionPutsTheCaretBetweenTheQuotes()
-{
-    Desk desk;
-    QVERIFY(desk.waitForValidation());
-    ConfEditor &editor = desk.panel().editor();
-    const qsizetype at = editor.text().indexOf(u"<!-- kept"_s);
-    editor.apply({{at, 0, u"<totem />\n"_s}});
-    const int line = int(editor.text().left(at).count(u'\n'));
-    const int column = int(editor.text(line).indexOf(u"/>"_s));
-    editor.setCursorPosition(line, column);
-    editor.complete();
-    QVERIFY(editor.isListActive());
-    emit editor.userListActivated(1, u"token  —  how long"_s);
-    QVERIFY2(editor.text(line).contains(u"<totem token=\"\"/>"_s), qPrintable(editor.text(line)));
-    int caretLine = 0;
-    int caretColumn = 0;
-    editor.getCursorPosition(&caretLine, &caretColumn);
-    QCOMPARE(caretLine, line);
-    QCOMPARE(editor.text(line).mid(caretColumn - 1, 2), u"\"\""_s);
-}
+    void manyGuestsDoNotAddWidgets()
+    {
+        Desk desk(BenchText::conf(2, 1000));
+        QVERIFY(desk.field(u"token"_s));
+        QVERIFY(desk.panel().form().findChildren<QWidget *>().size() < 400);
+    }
+};
 
 BINOME_TEST(TstConfForm)
 #include "tst_confform.moc"

@@ -41,6 +41,7 @@ struct Desk {
         window.resize(1280, 800);
         window.show();
         window.showPanel(u"configuration"_s);
+        window.configuration()->showPage(ConfPage::Text);
     }
     ConfPanel &panel() { return *window.configuration(); }
     ConfEditor &editor() { return panel().editor(); }

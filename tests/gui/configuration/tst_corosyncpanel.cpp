@@ -6,10 +6,12 @@
 #include "gui/configuration/confpanel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/formkeys.h"
 #include "tests/testmain.h"
 
 #include <QLineEdit>
 #include <QMenu>
+#include <QRadioButton>
 #include <QTest>
 
 using namespace Core;
@@ -71,13 +73,6 @@ struct Desk {
         dialog->findChild<QLineEdit *>()->setText(answer);
         return dialog;
     }
-    void fill(const QString &section, const QString &node, const QString &key, const QString &value)
-    {
-        QLineEdit *field = panel().form().field(section, node, key);
-        QVERIFY2(field, qPrintable(section + u' ' + key));
-        field->setText(value);
-        emit field->editingFinished();
-    }
 
     Gui::Theme theme;
     ConfSample::Source source;
@@ -94,7 +89,7 @@ private slots:
     void aRecipeIsAppliedToTheDraft();
     void aRecipeManagedByProxmoxVeIsRefused();
     void aFieldChangesItsLineOnly();
-    void otherKeysInTheFileGetAFieldToo();
+    void choosingAQuorumServerOpensItsRecipe();
 };
 
 void TstCorosyncPanel::theMenuListsCorosyncRecipes()
@@ -147,25 +142,30 @@ void TstCorosyncPanel::aFieldChangesItsLineOnly()
 {
     Desk desk(u"pacemaker"_s);
     QVERIFY(desk.waitForValidation());
-    desk.panel().showPage(1);
-    desk.fill(u"nodelist.node"_s, u"node2"_s, u"ring1_addr"_s, u"10.8.0.2"_s);
-    desk.fill(u"totem"_s, {}, u"transport"_s, {}); // before the first edit is validated
+    FormKeys keys(desk.window);
+    QVERIFY(keys.type(u"token"_s, u"4.5"_s));
+    QVERIFY(keys.type(u"node/1/quorum_votes"_s, u"1"_s));
     QVERIFY(desk.waitForValidation());
     QCOMPARE(desk.panel().text(),
              QByteArray(file)
-                 .replace("10.9.0.2\n", "10.9.0.2\n        ring1_addr: 10.8.0.2\n")
-                 .replace("    transport: knet\n", "")
+                 .replace("10.9.0.2\n", "10.9.0.2\n        quorum_votes: 1\n")
+                 .replace("knet\n", "knet\n    token: 4500\n")
                  .replace("config_version: 4", "config_version: 5"));
-    QCOMPARE(desk.panel().form().field(u"totem"_s, {}, u"transport"_s)->text(), QString());
 }
 
-void TstCorosyncPanel::otherKeysInTheFileGetAFieldToo()
+void TstCorosyncPanel::choosingAQuorumServerOpensItsRecipe()
 {
     Desk desk(u"pacemaker"_s);
     QVERIFY(desk.waitForValidation());
-    desk.panel().showPage(1);
-    QCOMPARE(desk.panel().form().field(u"totem"_s, {}, u"version"_s)->text(), u"2"_s);
-    QVERIFY(!desk.panel().form().field(u"totem"_s, {}, u"config_version"_s));
+    auto *server = desk.panel().findChild<QRadioButton *>(u"quorum/qdevice"_s);
+    server->click();
+    auto *dialog = desk.window.findChild<ConfRecipeDialog *>();
+    QVERIFY(dialog && !server->isChecked() && !desk.panel().isChanged());
+    dialog->findChild<QLineEdit *>()->setText(u"10.9.0.9"_s);
+    dialog->accept();
+    QVERIFY(desk.waitForValidation());
+    QVERIFY(desk.panel().form().findChild<QRadioButton *>(u"quorum/qdevice"_s)->isChecked());
+    QCOMPARE(desk.panel().form().findChild<QLineEdit *>(u"host"_s)->text(), u"10.9.0.9"_s);
 }
 
 BINOME_TEST(TstCorosyncPanel)

@@ -378,9 +378,8 @@ private slots:
         QTRY_VERIFY(panel.isOpen() && panel.isValidated());
         panel.setText(ConfSample::fenced(13).replace("10.9.0.2", address));
         QTRY_VERIFY(panel.isValidated());
-        panel.showPage(1);
         QCOMPARE(crowded.faultsOn(u"configuration"_s, u"form"_s), QStringList());
-        const QLineEdit *field = panel.form().field(u"fencedevice"_s, u"ipmi2"_s, u"ipaddr"_s);
+        const auto *field = panel.form().findChild<QLineEdit *>(u"node/1/method/0/0/ipaddr"_s);
         QTRY_VERIFY(field->width() > field->fontMetrics().horizontalAdvance(field->text()) + 16);
         QCOMPARE(panel.form().horizontalScrollBar()->maximum(), 0);
         panel.activate();
