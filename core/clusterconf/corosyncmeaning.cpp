@@ -3,6 +3,7 @@
 #include "core/clusterconf/corosyncmeaning.h"
 
 #include "core/clusterconf/meaningwords.h"
+#include "core/clusterconf/secretmask.h"
 
 #include <QHash>
 
@@ -273,7 +274,7 @@ QList<ConfChange> changesOf(const CorosyncText &before, const CorosyncText &afte
     const CorosyncRelease release
         = looksLikeCorosync2(before) ? CorosyncRelease::V2 : CorosyncRelease::V31;
     const auto valueOf = [](const CorosyncSetting *setting) {
-        return setting ? std::optional(setting->value) : std::nullopt;
+        return setting ? std::optional(masked(setting->value)) : std::nullopt;
     };
     QList<ConfChange> described;
     for (const CorosyncChange &change : corosyncChanges(before, after, release)) {

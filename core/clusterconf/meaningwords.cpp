@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/meaningwords.h"
 
+#include "core/clusterconf/secretmask.h"
+
 #include <QHash>
 
 #include <array>
@@ -173,7 +175,7 @@ Argument attributeLabelOf(const QString &name)
 QString shownValue(const QString &value)
 {
     constexpr qsizetype longest = 60;
-    const QString line = value.simplified();
+    const QString line = masked(value).simplified(); // a command may contain a password
     return line.size() > longest ? line.first(longest - 1) + u'…' : line;
 }
 

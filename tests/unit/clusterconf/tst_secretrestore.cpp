@@ -17,7 +17,7 @@ const QByteArray cman = R"(<cluster name="pair" config_version="7">
   <fencedevices>
     <!-- <fencedevice name="bmc1" passwd="outdated"/> -->
     <fencedevice passwd="a>b&amp;c" name="bmc1"/>
-    <fencedevice name='bmc2' passwd='it"s'/>
+    <fencedevice name='bmc2' passwd='a "b" c'/>
     <fencedevice name="bmc3" passwd="***stars"/>
   </fencedevices>
   <clusternodes>
@@ -49,7 +49,7 @@ private slots:
     void aTypedPasswordIsKept()
     {
         const QByteArray shown = redactedConf(cman).text.replace("'***'", "'***new'");
-        QCOMPARE(restoreSecrets(shown, {cman}).text, QByteArray(cman).replace("it\"s", "***new"));
+        QCOMPARE(restoreSecrets(shown, {cman}).text, QByteArray(cman).replace("a \"b\" c", "***new"));
     }
 
     void aRemovedElementDoesNotPassOnItsPassword()
