@@ -118,6 +118,7 @@ std::optional<double> measure(Program &program, const char *what, const QByteArr
     const Theme theme;
     ConfSample::Source source(text);
     ConfPanel panel(theme, source);
+    panel.showPage(ConfPage::Text);
     panel.resize(1280, 700);
     program.reset();
     panel.setVisible(true);
