@@ -35,10 +35,11 @@ ConfRecipeId recipeIdOf(Core::FormRecipe recipe)
 } // namespace
 
 ConfFormPage::ConfFormPage(const Theme &theme, const OpenedConf &conf, QWidget *parent)
-    : QWidget(parent), m_conf(conf), m_form(new ConfForm(theme, this)),
+    : QWidget(parent), m_theme(theme), m_conf(conf), m_form(new ConfForm(theme, this)),
       m_summary(new ConfSummary(theme, this))
 {
     setLayout(hbox({{m_form, 1}, m_summary}, 8, {0, 0, 0, 4}));
+    arrange();
     connect(m_form, &ConfForm::inputEntered, this, &ConfFormPage::enter);
     connect(m_form, &ConfForm::actionRequested, this, &ConfFormPage::run);
     connect(m_form, &ConfForm::fixRequested, this, &ConfFormPage::applyFix);
@@ -87,6 +88,24 @@ void ConfFormPage::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     refresh();
+}
+
+void ConfFormPage::resizeEvent(QResizeEvent *event)
+{
+    arrange();
+    QWidget::resizeEvent(event);
+}
+
+// Beside an action sheet, the form needs the whole width, so the summary goes below it.
+void ConfFormPage::arrange()
+{
+    const int summaryWidth = m_theme.scaled(256);
+    const bool isWide = width() >= summaryWidth + m_theme.scaled(580);
+    static_cast<QBoxLayout *>(layout())->setDirection(isWide ? QBoxLayout::LeftToRight
+                                                             : QBoxLayout::TopToBottom);
+    m_summary->setMinimumWidth(summaryWidth);
+    m_summary->setMaximumWidth(isWide ? summaryWidth : QWIDGETSIZE_MAX);
+    m_summary->setMaximumHeight(isWide ? QWIDGETSIZE_MAX : m_theme.scaled(210));
 }
 
 void ConfFormPage::refresh()

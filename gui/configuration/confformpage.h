@@ -34,6 +34,7 @@ signals:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     Core::ConfSyntax syntax() const;
@@ -43,7 +44,9 @@ private:
     void applyFix(const QList<Core::TextEdit> &edits);
     void requestDraft(const QString &text);
     void refresh();
+    void arrange();
 
+    const Theme &m_theme;
     const OpenedConf &m_conf;
     ConfForm *const m_form;
     ConfSummary *const m_summary;

@@ -24,7 +24,6 @@ ConfSummary::ConfSummary(const Theme &theme, QWidget *parent)
       m_activate(withText(new QPushButton, [] { return tr("Activate…"); }))
 {
     setObjectName(u"panelCard"_s);
-    setFixedWidth(theme.scaled(256));
     m_version->setFont(theme.font(TextSize::Body, true));
     m_count->setWordWrap(false);
     m_issues->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
