@@ -5,6 +5,8 @@
 #include "core/incidents/guestrecovery.h"
 
 #include <algorithm>
+#include <iterator>
+#include <optional>
 
 namespace Core
 {
@@ -17,13 +19,12 @@ bool reportsMissingNode(const IncidentCondition &condition)
 }
 
 // Such a guest was not stopped by the loss of the node, so it does not wait for its return.
-bool isOnSurvivor(const GuestView *guest, const QList<IncidentCondition> &conditions)
+bool isOnSurvivor(const GuestView *guest, const QList<IncidentCondition> &missingNodes)
 {
     return guest && !guest->home.isEmpty()
-        && std::ranges::none_of(conditions, [guest](const IncidentCondition &condition) {
-               return reportsMissingNode(condition)
-                   && (condition.type != IncidentType::NodeFailure
-                       || condition.subject == guest->home.text());
+        && std::ranges::none_of(missingNodes, [guest](const IncidentCondition &condition) {
+               return condition.type != IncidentType::NodeFailure
+                   || condition.subject == guest->home.text();
            });
 }
 
@@ -37,22 +38,29 @@ bool reportsUnstartedGuest(const IncidentCondition &condition)
 void HaStartQueue::update(const ClusterView &view, const QList<IncidentCondition> &conditions,
                           const QDateTime &now)
 {
-    if (std::ranges::any_of(conditions, reportsMissingNode)) {
+    QList<IncidentCondition> missing;
+    std::ranges::copy_if(conditions, std::back_inserter(missing), reportsMissingNode);
+    if (!missing.isEmpty()) {
         m_nodeMissingAt = now;
-        m_seenRunning.removeIf(
-            [&](int id) { return !isOnSurvivor(guestOf(view, id), conditions); });
+        m_seenRunning.removeIf([&](int id) { return !isOnSurvivor(guestOf(view, id), missing); });
         m_waiting.clear();
         return;
     }
+    std::optional<Wait> longestEnded;
     for (const GuestView &guest : view.guests) {
         if (!shouldRun(guest))
             m_waiting.remove(guest.id);
         if (guest.hosts.isEmpty())
             continue;
         m_seenRunning << guest.id;
-        if (m_waiting.contains(guest.id))
-            extendAfterStart(m_waiting.take(guest.id), now);
+        if (!m_waiting.contains(guest.id))
+            continue;
+        if (const Wait ended = m_waiting.take(guest.id);
+            !longestEnded || ended.since < longestEnded->since)
+            longestEnded = ended;
     }
+    if (longestEnded)
+        extendAfterStart(*longestEnded, now);
     for (const IncidentCondition &condition : conditions) {
         if (!reportsUnstartedGuest(condition) || m_waiting.contains(condition.guest))
             continue;

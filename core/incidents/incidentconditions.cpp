@@ -346,11 +346,22 @@ void applyProblemEffects(IncidentCondition &condition, const Problem &problem,
     }
 }
 
-QList<int> stoppedDependentsOf(const Problem &cause, const Problems &problems)
+Problems downDependentsIn(const Problems &problems)
+{
+    Problems dependents;
+    for (const Problem &problem : problems) {
+        if (problem.kind == ProblemKind::GuestDown && !problem.needs.isEmpty())
+            dependents << problem;
+    }
+    return dependents;
+}
+
+QList<int> stoppedDependentsOf(const Problem &cause, const Problems &dependents,
+                               const Problems &problems)
 {
     QList<int> guests;
-    for (const Problem &effect : problems) {
-        if (effect.kind == ProblemKind::GuestDown && effect.needs.contains(cause.subject)
+    for (const Problem &effect : dependents) {
+        if (effect.needs.contains(cause.subject)
             && rootCauseOf(effect, problems).subject == cause.subject)
             guests << effect.guest;
     }
@@ -368,6 +379,7 @@ qsizetype openingOrder(const IncidentCondition &condition)
 
 QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionContext &context)
 {
+    const Problems dependents = downDependentsIn(view.health.problems);
     Conditions conditions;
     for (const Problem &problem : view.health.problems) {
         if (problem.isAdvice() || problem.isPassing)
@@ -375,7 +387,7 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
         for (IncidentCondition condition : conditionsOfProblem(problem, view, context)) {
             condition.problem = problem.id();
             condition.nextStep = problem.nextStep;
-            condition.dependents = stoppedDependentsOf(problem, view.health.problems);
+            condition.dependents = stoppedDependentsOf(problem, dependents, view.health.problems);
             condition.isAccepted = problem.acceptance.has_value();
             condition.isExplained = !problem.explainedBy.isEmpty()
                 && familyOf(condition.type) != IncidentFamily::Membership;

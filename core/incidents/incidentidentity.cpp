@@ -198,10 +198,14 @@ bool isClusterStop(const IncidentRecord &record)
 
 bool isWorse(const IncidentRecord &before, const IncidentRecord &after)
 {
+    const auto isUnchanged = [](const IncidentOutage &old, const IncidentOutage &now) {
+        return old.guest == now.guest && old.from == now.from;
+    };
+    const auto firstChanged = std::ranges::mismatch(before.outages, after.outages, isUnchanged).in2;
     // Only its repair stops guests during a split brain.
     const bool hitsAnotherGuest
         = after.type != IncidentType::SplitBrain
-        && std::ranges::any_of(after.outages, [&](const IncidentOutage &outage) {
+        && std::any_of(firstChanged, after.outages.end(), [&](const IncidentOutage &outage) {
                // The dependents of a failed resource stop one after the other.
                return isRenewedOutage(outage, before, after)
                    || (before.type != IncidentType::GuestFailure

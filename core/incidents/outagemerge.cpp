@@ -56,12 +56,14 @@ std::chrono::milliseconds timeBetween(const QDateTime &a, const QDateTime &b)
 
 bool isSameOutage(const IncidentOutage &a, const IncidentOutage &b)
 {
+    if (a.guest != b.guest)
+        return false;
     const auto endsAfter = [](const IncidentOutage &outage, const QDateTime &time) {
         return !outage.until.isValid() || outage.until > time;
     };
     // A poll can show a short outage only after the log has reported its end.
     const bool startTogether = timeBetween(a.from, b.from) <= observerTimeTolerance;
-    return a.guest == b.guest && (startTogether || (endsAfter(a, b.from) && endsAfter(b, a.from)));
+    return startTogether || (endsAfter(a, b.from) && endsAfter(b, a.from));
 }
 
 void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others)

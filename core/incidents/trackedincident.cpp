@@ -7,11 +7,18 @@
 #include "core/incidents/guestrecovery.h"
 #include "core/incidents/incidentactions.h"
 #include "core/incidents/incidentguests.h"
+#include "core/incidents/incidentidentity.h"
 #include "core/incidents/incidentrecovery.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/newerwritesfate.h"
+#include "core/incidents/observedlossestext.h"
+#include "core/incidents/predictedoutage.h"
+#include "core/incidents/replicarestarts.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
+#include "core/model/health/affectednode.h"
+#include "core/model/health/findproblem.h"
+#include "core/model/health/linkaddresses.h"
 #include "core/model/health/savedcopies.h"
 #include "core/model/prediction/clusterkind.h"
 
@@ -31,6 +38,12 @@ constexpr qint64 causeSettlesWithin = 30; // the BMC is polled less often than t
 constexpr qint64 fenceTakesEffectWithin = 60;
 constexpr qint64 volumesAreListedWithin = 70; // seconds; one period of the probe
 constexpr qint64 handoverEndsWithin = 300; // time to move the guests of a node that left cleanly
+constexpr qint64 outageLeadTime = 15;
+constexpr qint64 failureIsNoticedWithin = 180;
+constexpr qint64 replicationCatchesUpWithin = 600;
+
+constexpr qsizetype maxEventsPerIncident = 300;
+constexpr qsizetype maxEntriesPerIncident = 400; // the remaining entries are reserved for actions
 
 Message titleOf(const IncidentCondition &condition, const ClusterView &view)
 {
@@ -48,6 +61,48 @@ QString newIncidentId(const QDateTime &from)
         + u"%1"_s.arg(QRandomGenerator::global()->bounded(0x10000), 4, 16, '0'_L1);
 }
 
+bool isPlannedOutage(const GuestOutage &outage, const TrackedMoment &moment)
+{
+    const QString down = Problem{.kind = ProblemKind::GuestDown}.id();
+    return expectationOf(down, outage.guest, outage.from, moment.actions)
+        || expectationOf(clusterStopId(), 0, outage.from, moment.actions);
+}
+
+// Pacemaker notices a crash only at the resource's next check.
+bool hasFailedUnnoticed(int id, const ClusterView &view)
+{
+    return isIdFromGuestName(id) && std::ranges::any_of(view.guests, [id](const GuestView &guest) {
+               return guest.id == id && shouldRun(guest);
+           });
+}
+
+bool isStartingResource(int id, const ClusterView &view)
+{
+    const GuestView *guest = guestOf(view, id);
+    return isIdFromGuestName(id) && guest && guest->service
+        && guest->service->state == ServiceState::Starting;
+}
+
+// A missing, diverged or disabled replica does not follow from an absence.
+bool mayFollowAbsence(const QString &problem)
+{
+    static const QStringList codes
+        = QStringLiteral(
+              "data.newerWrites replica.failing replica.overdue replica.unknown replica.first-run")
+              .split(u' ');
+    return codes.contains(problem.section(u':', 0, 0));
+}
+
+bool isCausedBy(const IncidentRecord &record, const Problem &problem, const Problems &all)
+{
+    if (familyOf(record.type)
+        != IncidentFamily::Membership) // the error may arrive after the link is back
+        return record.problems.value(0).startsWith(u"corosync.link")
+            && namesEndOfLink(problem.consequence, record.cause);
+    const Problem &cause = rootCauseOf(problem, all);
+    return (isNodeProblem(cause.kind) || cause.kind == ProblemKind::NewerWrites)
+        && affectedNodeOf(cause).text() == record.subject;
+}
 } // namespace
 
 TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDateTime &from,
@@ -391,4 +446,354 @@ void TrackedIncident::determineDataLoss(const TrackedMoment &moment)
         m_record.dataLoss = DataLoss::None;
 }
 
+// ---- the timeline
+
+void TrackedIncident::append(const TimelineEntry &entry)
+{
+    const auto place
+        = std::ranges::upper_bound(m_record.timeline, entry.at, {}, &TimelineEntry::at);
+    m_record.timeline.insert(place, entry);
+}
+
+bool TrackedIncident::concerns(const Event &event) const
+{
+    switch (familyOf(m_record.type)) {
+    case IncidentFamily::QuorumServer:
+        return event.kind == EventKind::Quorum || event.machine.text() == m_record.subject;
+    case IncidentFamily::Replication:
+        return event.kind == EventKind::Replication || event.kind == EventKind::Link;
+    case IncidentFamily::Guest:
+    case IncidentFamily::GuestRunsTwice:
+        return event.subject == QString::number(m_guest);
+    case IncidentFamily::Unreachable:
+        return event.kind == EventKind::Contact || event.kind == EventKind::Power;
+    case IncidentFamily::Problem:
+        return m_guest > 0 ? event.subject == QString::number(m_guest)
+                           : event.kind == EventKind::Contact || event.kind == EventKind::Link
+                || event.kind == EventKind::Power;
+    case IncidentFamily::Membership:
+    case IncidentFamily::Failover:
+    case IncidentFamily::Maintenance:
+        break;
+    }
+    return true;
+}
+
+void TrackedIncident::addEvent(const TimedEvent &event, const TrackedMoment &moment)
+{
+    // After an interruption, an event does not show that the incident is still in progress.
+    if (m_state == State::Interrupted || isSummaryEvent(event.event) || !concerns(event.event)
+        || m_record.timeline.size() >= maxEventsPerIncident)
+        return;
+    TimelineEntry entry = timelineEntryOf(event.event, event.at);
+    const EvidenceRef &evidence = event.event.evidence;
+    // The output is quoted only for a current event, as it may have changed since an older one.
+    if (moment.output && evidence.firstLine > 0 && event.at == moment.now)
+        entry.quote = evidenceExcerpt(moment.output(evidence), evidence);
+    append(entry);
+}
+
+void TrackedIncident::addActions(const QList<JournalEntry> &actions)
+{
+    if (isOpen() && m_state == State::Interrupted)
+        return;
+    for (const JournalEntry &action : actions) {
+        const bool isDuring
+            = action.at >= m_record.from && (isOpen() || action.at <= m_record.until);
+        if (!isDuring && action.id != m_plannedBy)
+            continue;
+        for (const TimelineEntry &entry : timelineOf(action)) {
+            if (m_record.timeline.size() < maxEntriesPerIncident
+                && !m_record.timeline.contains(entry))
+                append(entry);
+        }
+    }
+    // The restore may end after its guest runs, and so after the incident.
+    if (!isOpen() && m_record.type == IncidentType::SplitBrain)
+        setDataLossFromRepair(m_record, actions);
+}
+
+void TrackedIncident::join(const IncidentCondition &condition, const TrackedMoment &moment)
+{
+    if (m_record.problems.size() == 1)
+        m_firstTitle = m_record.title;
+    m_record.problems << condition.problem;
+    m_record.title = message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"),
+                             {MessageList{m_firstTitle}}, int(m_record.problems.size()) - 1);
+    if (m_record.timeline.size() < maxEventsPerIncident)
+        append({.at = moment.now,
+                .text = Message::tr(
+                    "%1: %2", {MessageList{condition.title}, MessageList{condition.cause.text}})});
+}
+
+// ---- the outages of the guests
+
+bool TrackedIncident::isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const
+{
+    if (m_dependents.contains(outage.guest) && !outage.until.isValid())
+        return true;
+    if (m_record.type == IncidentType::GuestFailure)
+        return outage.guest == m_guest
+            && (!outage.until.isValid() || outage.until >= m_record.from);
+    if (outage.until.isValid() && outage.until <= m_record.from)
+        return false;
+    // Planned work is not charged to an earlier failure.
+    if (!m_record.planned && m_plannedBy == 0 && outage.from > m_openedAt
+        && isPlannedOutage(outage, moment))
+        return false;
+    // DRBD suspends the survivor's guests until the lost node is fenced or banned.
+    const GuestView *guest = guestOf(moment.view, outage.guest);
+    const IncidentFamily family = familyOf(m_record.type);
+    if (guest && guest->isSuspended && !outage.until.isValid()
+        && (family == IncidentFamily::Membership || family == IncidentFamily::Replication))
+        return true;
+    return m_affectedNodes.contains(outage.host.text())
+        && outage.from.secsTo(m_record.from) <= outageLeadTime;
+}
+
+void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &moment)
+{
+    IncidentOutage added{.guest = shortGuestName(outage.guest, outage.name),
+                         .from = outage.from,
+                         .until = outage.until};
+    const auto isKnown = [&added](const IncidentOutage &known) {
+        return known.guest == added.guest && (known.from >= added.from || known.until > added.from);
+    };
+    if (m_down.contains(added.guest) || firstOf(m_record.outages, isKnown))
+        return;
+    noteGuestName(m_record, outage.guest, outage.name);
+    if (outage.from.secsTo(moment.now) > failureIsNoticedWithin)
+        added.fromBasis = TimeBasis::Inferred; // at that time, only the connection may have failed
+    if (m_record.type == IncidentType::GuestFailure && outage.guest == m_guest && !m_record.planned
+        && hasFailedUnnoticed(m_guest, moment.view))
+        added.fromBasis = TimeBasis::Inferred;
+    const GuestView *current = guestOf(moment.view, outage.guest);
+    const bool restarts = !current || !current->isSuspended;
+    const Prediction *prediction = restarts && familyOf(m_record.type) == IncidentFamily::Membership
+        ? predictionForLossOf(m_predictions, outage.host)
+        : nullptr;
+    const GuestFate *fate
+        = prediction ? firstWith(prediction->guests, &GuestFate::id, outage.guest) : nullptr;
+    if (const auto range = prediction ? predictedOutage(*prediction, outage.guest) : std::nullopt) {
+        added.predicted = range->most;
+        added.predictedLeast = range->least;
+    }
+    if (fate && fate->fate == Fate::RestartsOnOldData && !m_record.dataLossIsObserved) {
+        // On DRBD, the guest may yet restart on its own node. addLoss() has the outcome.
+        m_record.dataLoss = moment.view.replication.isEmpty() ? DataLoss::Some : DataLoss::Unknown;
+        m_record.dataLossDetail
+            = Message::tr("%1: %2", {guestTitle(m_record, added.guest), MessageList{fate->why}});
+    }
+    if (restarts && (!fate || (fate->fate != Fate::Restarts && fate->fate != Fate::Unprotected)))
+        m_restartsWithCurrentData = false;
+    if (!added.until.isValid()) {
+        m_down << added.guest;
+        m_replicas.recordGuestDown(outage.guest, outage.host);
+        // The node was meant to go down, but not with this guest. Entries of 1.0 list no guests.
+        const JournalEntry *action = firstWith(moment.actions, &JournalEntry::id, m_plannedBy);
+        if (m_record.type == IncidentType::NodeFailure && action && action->job
+            && !isPlannedOutage(outage, moment))
+            m_hasUnexpectedOutage = true;
+    }
+    // After a clean leave, the node's condition escalates if the handover fails.
+    const bool isHandover = m_record.type == IncidentType::NodeFailure
+        && isStartingResource(outage.guest, moment.view);
+    // For a single guest, its condition distinguishes a restart from a lasting outage.
+    if (!m_record.planned && m_record.type != IncidentType::GuestFailure && !isHandover)
+        m_record.severity = VerdictState::Bad;
+    m_record.from = std::min(m_record.from, added.from);
+    m_record.outages << added;
+}
+
+void TrackedIncident::updateTopologyIfGuestsWentDown(qsizetype earlierDownCount,
+                                                     const TrackedMoment &moment)
+{
+    if (m_down.size() > earlierDownCount)
+        m_record.during = incidentTopologyOf(moment.view, moment.now);
+}
+
+void TrackedIncident::closeOutages(const TrackedMoment &moment)
+{
+    const HaStatus *ha = mostReliableHaStatus(*moment.view.snapshot);
+    m_replicas.observe(moment.view);
+    bool hasOutageEnded = false;
+    for (const QString &name : QSet(m_down)) {
+        const GuestView *guest = guestWithName(moment.view, name);
+        if (guest) // its name may have been unknown while its node was down
+            noteGuestName(m_record, guest->id, guest->name);
+        const bool runs = guest && isInService(*guest) && !isBlockedByDisk(*guest);
+        const bool isDeleted = !guest && ha && ha->managerResponds;
+        const bool isDisabled = guest && guest->highlyAvailable && !shouldRun(*guest)
+            && !m_repair.affectsGuest(guest->id);
+        if (!runs && !isDeleted && !isDisabled) {
+            if (ha && guest && (guest->state != GuestState::Unknown || guest->ownerLost))
+                m_unobserved.remove(name);
+            continue;
+        }
+        m_down.remove(name);
+        if (m_unobserved.remove(name))
+            continue; // its end stays unknown
+        const auto last
+            = std::find_if(m_record.outages.rbegin(), m_record.outages.rend(),
+                           [&name](const IncidentOutage &outage) { return outage.guest == name; });
+        last->until = moment.now;
+        last->untilBasis = runs ? TimeBasis::Measured : TimeBasis::Inferred;
+        last->replicaAt
+            = runs ? m_replicas.takeReplicaTime(*guest, *moment.view.snapshot) : QDateTime();
+        hasOutageEnded = true;
+    }
+    if (hasOutageEnded)
+        describeDataLoss();
+}
+
+void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
+{
+    const qsizetype downCount = m_down.size();
+    for (const GuestOutage &outage : outages) {
+        if (isOpen() && isCauseOf(outage, moment))
+            addOutage(outage, moment);
+    }
+    if (m_record.type == IncidentType::SplitBrain) {
+        m_repair.observe(moment.view, moment.now);
+        for (const GuestOutage &outage : isOpen() ? m_repair.ongoing() : QList<GuestOutage>())
+            addOutage(outage, moment);
+    }
+    updateTopologyIfGuestsWentDown(downCount, moment);
+    closeOutages(moment);
+    noteLosslessFailover(moment);
+}
+
+// With DRBD, this is known as soon as the guests run again, although their node may stay away.
+void TrackedIncident::noteLosslessFailover(const TrackedMoment &moment)
+{
+    if (!isOpen() || m_state != State::Observed || m_record.dataLoss == DataLoss::Some
+        || m_predictions.isEmpty() || familyOf(m_record.type) != IncidentFamily::Membership
+        || moment.view.replication.isEmpty())
+        return;
+    const auto isRecovered = [&moment](const IncidentOutage &outage) {
+        const GuestView *guest = guestWithName(moment.view, outage.guest);
+        return outage.until.isValid() || (guest && !guest->highlyAvailable);
+    };
+    const bool isProven = m_restartsWithCurrentData && m_record.dataLossDetail.isEmpty()
+        && m_record.outages.size() > m_down.size()
+        && std::ranges::all_of(m_record.outages, isRecovered);
+    m_record.dataLoss = isProven ? DataLoss::None : DataLoss::Unknown;
+}
+
+void TrackedIncident::adoptOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
+{
+    const qsizetype downCount = m_down.size();
+    for (GuestOutage outage : outages) {
+        const bool beganEarlier = outage.from < m_record.from;
+        const qsizetype known = m_record.outages.size();
+        outage.from = std::max(outage.from, m_record.from);
+        addOutage(outage, moment);
+        if (beganEarlier && m_record.outages.size() > known)
+            m_record.outages.last().fromBasis = TimeBasis::Inferred;
+    }
+    updateTopologyIfGuestsWentDown(downCount, moment);
+}
+
+void TrackedIncident::inferOutages(const ClusterView &view)
+{
+    for (const GuestView &guest : view.guests) {
+        const QString name = shortGuestName(guest.id, guest.name);
+        const NodeName owner
+            = guest.service ? guest.service->owner.value_or(guest.home) : guest.home;
+        const bool isAffected = guest.id == m_guest
+            || (familyOf(m_record.type) == IncidentFamily::Membership
+                && m_affectedNodes.contains(owner.text()));
+        const bool isDown = guest.hosts.isEmpty() && shouldRun(guest)
+            && (guest.state == GuestState::Stopped || guest.ownerLost);
+        if (!isAffected || !isDown || firstWith(m_record.outages, &IncidentOutage::guest, name))
+            continue;
+        m_record.outages << IncidentOutage{
+            .guest = name, .from = m_record.from, .fromBasis = TimeBasis::Inferred};
+        noteGuestName(m_record, guest.id, guest.name);
+        m_down << name;
+        m_replicas.recordGuestDown(guest.id, owner);
+        m_restartsWithCurrentData = false;
+    }
+}
+
+// ---- the writes that guests have lost outside a ZFS failover
+
+bool TrackedIncident::concernsLoss(const ObservedLoss &loss) const
+{
+    const IncidentFamily family = familyOf(m_record.type);
+    return isOpen()
+        && (family == IncidentFamily::Replication
+            || (m_record.type == IncidentType::GuestFailure && m_record.subject == loss.owner)
+            || firstWith(m_record.outages, &IncidentOutage::guest, loss.owner)
+            || (family == IncidentFamily::Membership && m_record.subject == loss.node.text()));
+}
+
+// A stored text already has the restarts on replicas.
+void TrackedIncident::describeDataLoss()
+{
+    if (!m_record.dataLossIsObserved)
+        return noteReplicaRestarts(m_record);
+    if (m_losses.isEmpty())
+        return;
+    m_record.dataLossDetail = m_storedLossText;
+    if (m_storedLossText.isEmpty())
+        noteReplicaRestarts(m_record);
+    const Message observed = observedLossesText(m_losses, m_record);
+    m_record.dataLossDetail = m_record.dataLossDetail.isEmpty()
+        ? observed
+        : message("%1. %2", {MessageList{m_record.dataLossDetail}, MessageList{observed}});
+}
+
+void TrackedIncident::noteReturnToDisks(int guest, const NodeName &node, const QDateTime &now)
+{
+    if (const auto entry = returnToDisksEntry(guest, node, m_record, now); entry && isOpen())
+        append(*entry);
+}
+
+void TrackedIncident::addLoss(const ObservedLoss &loss, LossRole role, const TrackedMoment &moment)
+{
+    if (const GuestView *guest = guestOf(moment.view, loss.guest))
+        noteGuestName(m_record, guest->id, guest->name);
+    if (m_losses.isEmpty() && m_record.dataLossIsObserved)
+        m_storedLossText = m_record.dataLossDetail;
+    m_losses << loss;
+    m_record.dataLoss = DataLoss::Some;
+    m_record.dataLossIsObserved = true;
+    describeDataLoss();
+    append({.at = moment.now, .text = observedLossesText({loss}, m_record)});
+    if (role != LossRole::Announces)
+        return;
+    m_record.planned = false;
+    m_record.severity = VerdictState::Bad;
+    // The alert of a failover to replicas has already named the guests that lose writes.
+    const bool isNamed = guestsWithNewerWrites(m_record).contains(loss.owner);
+    if (!isNamed && !m_record.announcedLosses.contains(loss.owner))
+        m_record.announcedLosses << loss.owner;
+}
+
+// ---- the replication problems that follow
+
+bool TrackedIncident::takeAftermath(const IncidentCondition &condition, const TrackedMoment &moment)
+{
+    if (!isOpen() || m_record.planned || m_state == State::Interrupted
+        || !mayFollowAbsence(condition.problem)
+        || m_recoveredAt.secsTo(moment.now) > replicationCatchesUpWithin)
+        return false;
+    const Problems &problems = moment.view.health.problems;
+    const Problem *problem = findProblem(problems, condition.problem);
+    const QString topic = problemTopicOf(condition.problem);
+    if (!problem || (!m_aftermath.contains(topic) && !isCausedBy(m_record, *problem, problems)))
+        return false;
+    m_aftermath << topic;
+    m_aftermathSeenAt = moment.now;
+    if (problem->kind != ProblemKind::NewerWrites)
+        return true;
+    m_record.nextStep = condition.nextStep;
+    if (!m_record.problems.contains(condition.problem)) {
+        m_record.problems << condition.problem;
+        m_record.guests << problem->subject;
+        append({.at = moment.now, .text = problem->title});
+    }
+    return true;
+}
 } // namespace Core

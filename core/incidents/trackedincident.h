@@ -64,8 +64,8 @@ public:
     // Adds another problem.
     void join(const IncidentCondition &condition, const TrackedMoment &moment);
     // ZFS replication catches up some minutes after a node or a link is back. Until then, its
-    // problems
-    // keep this incident open instead of opening another. Returns whether this is one of them.
+    // problems keep this incident open instead of opening another. Returns whether this is one of
+    // them.
     bool takeAftermath(const IncidentCondition &condition, const TrackedMoment &moment);
     void interrupt(); // marks that the incident is no longer observed
     void noteMonitoringStopped(const QDateTime &now);
@@ -73,8 +73,8 @@ public:
     void addEvent(const TimedEvent &event, const TrackedMoment &moment);
     void addActions(const QList<JournalEntry> &actions);
     void followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment);
-    // Adds an outage that began outside this incident, but lasts because of it.
-    void adoptOutage(GuestOutage outage, const TrackedMoment &moment);
+    // Adds outages that began outside this incident, but last because of it.
+    void adoptOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment);
     // Infers the outages of an incident that began before the session, whose guests were never seen
     // running.
     void inferOutages(const ClusterView &view);
@@ -97,6 +97,7 @@ private:
     bool concerns(const Event &event) const;
     bool isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const;
     void addOutage(const GuestOutage &outage, const TrackedMoment &moment);
+    void updateTopologyIfGuestsWentDown(qsizetype earlierDownCount, const TrackedMoment &moment);
     void noteLosslessFailover(const TrackedMoment &moment);
     bool missesGuest(const ClusterView &view) const;
     void closeOutages(const TrackedMoment &moment);

@@ -117,7 +117,7 @@ bool wasCopyDropped(const ObservedLoss &writes, const ClusterSnapshot &snapshot)
 } // namespace
 
 void UnreplicatedWrites::noteWriter(ObservedLoss writer, const ReplicationView &volume,
-                                    const ClusterView &view)
+                                    const ClusterView &view, PlaceByOwner &places)
 {
     const DrbdResource *side = freshSideOf(volume, writer.node, view);
     const bool writesAlone = usesVolumeOn(writer.node, writer, volume, view)
@@ -125,19 +125,18 @@ void UnreplicatedWrites::noteWriter(ObservedLoss writer, const ReplicationView &
     const bool hasBannedPeer = volume.copies.isOlderBanned && volume.copies.isNewerOn(writer.node)
         && !usesVolumeOn(volume.copies.older, writer, volume, view)
         && (!side || side->disk >= DiskState::Consistent);
-    const auto isSame = [&writer](const Writes &known) {
-        return known.loss.owner == writer.owner && known.loss.volume == writer.volume
-            && known.loss.node == writer.node;
-    };
     if (!writesAlone && !hasBannedPeer)
         return;
-    m_writes.removeIf(
-        [&](const Writes &known) { return isSame(known) && known.state == State::Resynced; });
     if (const Apart *apart = firstWith(view.apart, &Apart::volume, volume.name))
         writer.since = apart->since;
-    if (!firstOf(m_writes, isSame))
-        m_writes << Writes{.loss = writer, .earlierDiscards = discardsOf(writer, *view.snapshot)};
-    Writes &writes = *firstOf(m_writes, isSame);
+    const bool isNew = !places.contains(writer.owner);
+    if (isNew) {
+        places.insert(writer.owner, m_writes.size());
+        m_writes.emplace_back();
+    }
+    Writes &writes = m_writes[places.value(writer.owner)];
+    if (isNew || writes.state == State::Resynced)
+        writes = {.loss = writer, .earlierDiscards = discardsOf(writer, *view.snapshot)};
     writes.areProven = writes.areProven || hasBannedPeer;
     if (!writes.loss.since.isValid())
         writes.loss.since = writer.since;
@@ -147,17 +146,23 @@ void UnreplicatedWrites::noteWriters(const ReplicationView &volume, const Cluste
 {
     const ResourceUse use = resourceUseOf(*view.snapshot, volume.name, volume.minor);
     for (const NodeName &node : nodesOf(*view.snapshot)) {
+        PlaceByOwner places;
+        for (qsizetype i = 0; i < m_writes.size(); ++i) {
+            if (const ObservedLoss &known = m_writes.at(i).loss;
+                known.volume == volume.name && known.node == node)
+                places.insert(known.owner, i);
+        }
         for (const int id : use.guests) {
             if (const GuestView *guest = guestOf(view, id))
                 noteWriter({.guest = id,
                             .owner = shortGuestName(id, guest->name),
                             .volume = volume.name,
                             .node = node},
-                           volume, view);
+                           volume, view, places);
         }
         if (use.guests.isEmpty() && volume.copies.isNewerOn(node))
             noteWriter({.owner = volume.name.text(), .volume = volume.name, .node = node}, volume,
-                       view);
+                       view, places);
     }
 }
 

@@ -4,6 +4,8 @@
 
 #include "core/model/health/clusterview.h"
 
+#include <QHash>
+
 namespace Core
 {
 // Writes of one guest that reached only one copy, and that the guest no longer has.
@@ -37,8 +39,11 @@ private:
         bool isSettled = false;
     };
 
+    using PlaceByOwner = QHash<QString, qsizetype>; // in m_writes, for one volume on one node
+
     void noteWriters(const ReplicationView &volume, const ClusterView &view);
-    void noteWriter(ObservedLoss writer, const ReplicationView &volume, const ClusterView &view);
+    void noteWriter(ObservedLoss writer, const ReplicationView &volume, const ClusterView &view,
+                    PlaceByOwner &places);
     static std::optional<ObservedLoss::Kind> follow(Writes &writes, const ClusterView &view,
                                                     const QDateTime &now);
     static std::optional<ObservedLoss::Kind> followSavedCopy(Writes &writes,

@@ -16,6 +16,15 @@ int laneOrder(const Subject &subject)
     return subject.kind == SubjectKind::Machine ? 0 : subject.kind == SubjectKind::Resource ? 1 : 2;
 }
 
+// Machines, then resources, then guests, regardless of the order of arrival.
+QList<Lane>::iterator placeOfLane(QList<Lane> &lanes, const Subject &subject, const QString &title)
+{
+    return std::ranges::partition_point(lanes, [&](const Lane &known) {
+        const int before = laneOrder(subject) - laneOrder(known.subject);
+        return before != 0 ? before > 0 : known.title < title;
+    });
+}
+
 // The cluster takes a while to drop a node. Once it has, the doubt since the last contact is over.
 QList<LaneChange> backdateLoss(Lane &lane, const QDateTime &lastContact)
 {
@@ -89,13 +98,15 @@ void StateHistory::record(const ClusterView &view, const QDateTime &at)
 {
     forgetRenamed(view);
     const SubjectStates states(view);
-    const auto backdate = [this](const Subject &subject, const QDateTime &lastContact) {
-        if (const auto lane = find(subject); lane != m_lanes.end() && lastContact.isValid()) {
-            const QList<LaneChange> changes = backdateLoss(*lane, lastContact);
-            m_changes << changes;
-            m_revision += quint64(changes.size());
-        }
-    };
+    const auto backdate
+        = [this](const Subject &subject, const QString &title, const QDateTime &lastContact) {
+              if (const auto lane = find(subject, title);
+                  lane != m_lanes.end() && lastContact.isValid()) {
+                  const QList<LaneChange> changes = backdateLoss(*lane, lastContact);
+                  m_changes << changes;
+                  m_revision += quint64(changes.size());
+              }
+          };
     QDateTime lostAt;
     for (const Machine &machine : view.snapshot->machines) {
         if (machine.kind != MachineKind::Node)
@@ -103,7 +114,7 @@ void StateHistory::record(const ClusterView &view, const QDateTime &at)
         const Subject subject = machineSubject(machine.name);
         if (const Problem *loss = states.lossOf(machine); loss && loss->since) {
             lostAt = loss->since->at;
-            backdate(subject, lostAt);
+            backdate(subject, subject.id, lostAt);
         }
         note(subject, subject.id, states.toneOfMachine(machine), at);
     }
@@ -113,31 +124,28 @@ void StateHistory::record(const ClusterView &view, const QDateTime &at)
     for (const GuestView &guest : view.guests) {
         const Subject subject = guestSubject(guest.id);
         const Tone tone = states.toneOfGuest(guest);
+        const QString title = shortGuestName(guest.id, guest.name);
         if (states.isDownWithNode(guest))
-            backdate(subject, lostAt);
-        if (guest.highlyAvailable || tone != Tone::Neutral || find(subject) != m_lanes.end())
-            note(subject, shortGuestName(guest.id, guest.name), tone, at);
+            backdate(subject, title, lostAt);
+        if (guest.highlyAvailable || tone != Tone::Neutral || find(subject, title) != m_lanes.end())
+            note(subject, title, tone, at);
     }
     markUnreported(view, at);
 }
 
-QList<Lane>::iterator StateHistory::find(const Subject &subject)
+QList<Lane>::iterator StateHistory::find(const Subject &subject, const QString &title)
 {
-    return std::ranges::find(m_lanes, subject, &Lane::subject);
+    const auto place = placeOfLane(m_lanes, subject, title);
+    if (place != m_lanes.end() && place->subject == subject)
+        return place;
+    return std::ranges::find(m_lanes, subject, &Lane::subject); // it may have been renamed
 }
 
 Lane &StateHistory::laneOf(const Subject &subject, const QString &title)
 {
-    // Machines, then resources, then guests, regardless of the order of arrival.
-    const auto place = std::ranges::partition_point(m_lanes, [&](const Lane &known) {
-        const int before = laneOrder(subject) - laneOrder(known.subject);
-        return before != 0 ? before > 0 : known.title < title;
-    });
-    if (place != m_lanes.end() && place->subject == subject)
-        return *place;
-    if (const auto renamed = find(subject); renamed != m_lanes.end())
-        return *renamed;
-    return *m_lanes.insert(place, Lane{subject, title, {}});
+    if (const auto known = find(subject, title); known != m_lanes.end())
+        return *known;
+    return *m_lanes.insert(placeOfLane(m_lanes, subject, title), Lane{subject, title, {}});
 }
 
 void StateHistory::note(const Subject &subject, const QString &title, Tone tone,

@@ -49,7 +49,7 @@ public:
 private:
     void forgetRenamed(const ClusterView &view);
     void markUnreported(const ClusterView &view, const QDateTime &at);
-    QList<Lane>::iterator find(const Subject &subject);
+    QList<Lane>::iterator find(const Subject &subject, const QString &title);
     Lane &laneOf(const Subject &subject, const QString &title); // created if missing
     void note(const Subject &subject, const QString &title, Tone tone, const QDateTime &at);
 

@@ -3,7 +3,6 @@
 #include "tests/arch/sourcetree.h"
 #include "tests/testmain.h"
 
-#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -28,14 +27,10 @@ private slots:
 
     void everySourceImplementsItsOwnHeader()
     {
-        // The functions that the linker wraps on Windows have no declaration.
-        const QRegularExpression product(
-            u"^((?:core|gui)/.*/(?!main\\.|regexp_)[a-z0-9]+)(_\\w+)?\\.cpp$"_s);
         QList<QString> complaints;
         for (const QString &file : Arch::cppSources()) {
-            if (const QString stem = product.match(file).captured(1); !stem.isEmpty())
-                complaints += Arch::checkHeader(file, Arch::contents(file),
-                                                Arch::contents(stem + u".h"_s));
+            if (const QString header = Arch::ownHeaderOf(file); !header.isEmpty())
+                complaints += Arch::checkHeader(file, Arch::contents(file), Arch::contents(header));
         }
         QVERIFY2(complaints.isEmpty(), qPrintable(complaints.join(u'\n')));
     }
@@ -48,6 +43,14 @@ private slots:
             Arch::checkHeader(u"x.cpp"_s, part, u"class Dialog;\nstruct Other {\n};\n"_s).size(),
             1);
         QCOMPARE(Arch::checkHeader(u"x.cpp"_s, u"void free()\n{\n}\n"_s, {}).size(), 1);
+    }
+
+    void onlyTheSourcesOfTwoSystemsShareAHeader()
+    {
+        QCOMPARE(Arch::ownHeaderOf(u"gui/app/trap_posix.cpp"_s), u"gui/app/trap.h"_s);
+        QCOMPARE(Arch::ownHeaderOf(u"gui/app/trap_windows.cpp"_s), u"gui/app/trap.h"_s);
+        QCOMPARE(Arch::ownHeaderOf(u"gui/app/trap_signals.cpp"_s), u"gui/app/trap_signals.h"_s);
+        QCOMPARE(Arch::ownHeaderOf(u"core/a/b/x_y_posix.cpp"_s), u"core/a/b/x_y.h"_s);
     }
 
     void everyCodeFileHasALicenceHeader()

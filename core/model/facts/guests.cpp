@@ -4,6 +4,7 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/guestindex.h"
 #include "core/model/facts/lostnode.h"
 #include "core/model/facts/pacemakerguests.h"
 #include "core/model/facts/powerproof.h"
@@ -15,6 +16,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <vector>
 
 namespace Core
 {
@@ -41,9 +43,55 @@ template <typename Visit> void visitGuestIds(const ClusterSnapshot &snapshot, Vi
         visitAll(snapshot.configuration->haGuests, &HaGuest::vmid);
 }
 
-const Vm *vmOn(const Machine &machine, int id)
+// The last lists of one machine, which may be outdated.
+struct MachineGuests {
+    const Machine &machine;
+    GuestIndex<Vm> vms = {};
+    GuestIndex<VmPlacement> placements = {};
+    GuestIndex<int> running = {};
+    GuestIndex<QemuState> qemuStates = {};
+};
+
+// Every list of guests in a snapshot, by id.
+struct GuestLists {
+    std::vector<MachineGuests> machines;
+    const HaStatus *ha = nullptr; // the most reliable one
+    EvidenceRef haEvidence;
+    GuestIndex<HaService> services;
+    GuestIndex<HaRequest> requests;
+    GuestIndex<HaGuest> configuredForHa;
+    std::vector<GuestIndex<int>> startedAtBoot;
+};
+
+MachineGuests guestsListedBy(const Machine &machine, std::optional<int> only)
 {
-    return machine.vms.value ? firstWith(*machine.vms.value, &Vm::id, id) : nullptr;
+    MachineGuests lists{machine};
+    if (machine.vms.value)
+        lists.vms = {*machine.vms.value, &Vm::id, only};
+    if (machine.placements.value)
+        lists.placements = {*machine.placements.value, &VmPlacement::id, only};
+    if (machine.running.value)
+        lists.running = {machine.running.value->ids, std::identity(), only};
+    if (machine.qemuStates.value)
+        lists.qemuStates = {*machine.qemuStates.value, &QemuState::id, only};
+    return lists;
+}
+
+GuestLists guestListsOf(const ClusterSnapshot &snapshot, std::optional<int> only = std::nullopt)
+{
+    GuestLists lists;
+    for (const Machine &machine : snapshot.machines)
+        lists.machines.push_back(guestsListedBy(machine, only));
+    lists.ha = mostReliableHaStatus(snapshot, &lists.haEvidence);
+    if (lists.ha) {
+        lists.services = {lists.ha->services, &HaService::guest, only};
+        lists.requests = {lists.ha->requests, &HaRequest::guest, only};
+    }
+    if (snapshot.configuration)
+        lists.configuredForHa = {snapshot.configuration->haGuests, &HaGuest::vmid, only};
+    for (const NodeFact<BootGuests> &node : reportsOfFact(snapshot, &Machine::bootGuests))
+        lists.startedAtBoot.emplace_back(node.reported.ids, std::identity(), only);
+    return lists;
 }
 
 const VmPlacement *placementOn(const Machine &machine, int id)
@@ -54,16 +102,17 @@ const VmPlacement *placementOn(const Machine &machine, int id)
 
 // A live process proves that the guest runs. `qm list`, which omits containers, is the fallback if
 // process ids cannot be read. A powered-off machine runs nothing.
-std::optional<bool> runsOn(const Machine &machine, int id, bool off,
+std::optional<bool> runsOn(const MachineGuests &listed, int id, bool off,
                            const ClusterSnapshot &snapshot)
 {
+    const Machine &machine = listed.machine;
     if (off)
         return false;
-    if (const RunningGuests *running = freshFact(machine, machine.running))
-        return running->ids.contains(id);
+    if (freshFact(machine, machine.running))
+        return listed.running.find(id) != nullptr;
     if (!freshFact(machine, machine.vms) || isContainer(id, snapshot))
         return std::nullopt;
-    const Vm *vm = vmOn(machine, id);
+    const Vm *vm = listed.vms.find(id);
     return vm && vm->state != GuestState::Stopped && vm->state != GuestState::Unknown;
 }
 
@@ -79,17 +128,18 @@ bool hasBetterPlacements(const Machine &machine, const Machine &other,
     return machine.contact.since > other.contact.since;
 }
 
-void fillPlacement(GuestView &guest, const ClusterSnapshot &snapshot)
+void fillPlacement(GuestView &guest, const GuestLists &lists, const ClusterSnapshot &snapshot)
 {
     const Machine *source = nullptr;
-    for (const Machine &machine : snapshot.machines) {
-        const bool isBetter = !source || hasBetterPlacements(machine, *source, snapshot);
-        if (const VmPlacement *placement = isBetter ? placementOn(machine, guest.id) : nullptr) {
+    for (const MachineGuests &listed : lists.machines) {
+        const Machine &machine = listed.machine;
+        const VmPlacement *placement = listed.placements.find(guest.id);
+        if (placement && (!source || hasBetterPlacements(machine, *source, snapshot))) {
             guest.home = placement->node;
             guest.isContainer = placement->container;
             source = &machine;
         }
-        if (const Vm *vm = vmOn(machine, guest.id); vm && guest.name.isEmpty()) {
+        if (const Vm *vm = listed.vms.find(guest.id); vm && guest.name.isEmpty()) {
             guest.name = vm->name;
             guest.memory = vm->memory;
         }
@@ -137,15 +187,15 @@ bool isStatusBlocked(const Machine &machine)
 
 // The guest has a process on this machine. It counts as running unless it is reported halted, in
 // which case that report becomes the evidence.
-void fillRunState(GuestView &guest, const Machine &machine)
+void fillRunState(GuestView &guest, const MachineGuests &listed)
 {
+    const Machine &machine = listed.machine;
     EvidenceRef evidence
         = machine.running.known() ? machine.running.evidence : machine.vms.evidence;
-    const Vm *vm = vmOn(machine, guest.id);
+    const Vm *vm = listed.vms.find(guest.id);
     GuestState guestState = vm ? vm->state : GuestState::Unknown;
-    const QemuStates states = machine.qemuStates.value.value_or(QemuStates());
     const QemuState *qemu
-        = isMachineReachable(machine) ? firstWith(states, &QemuState::id, guest.id) : nullptr;
+        = isMachineReachable(machine) ? listed.qemuStates.find(guest.id) : nullptr;
     if (qemu)
         guestState = qemu->state;
     if (qemu && isHalted(guestState))
@@ -157,41 +207,41 @@ void fillRunState(GuestView &guest, const Machine &machine)
                                            : GuestState::Running;
 }
 
-void fillHostsAndState(GuestView &guest, const ClusterSnapshot &snapshot)
+void fillHostsAndState(GuestView &guest, const GuestLists &lists, const ClusterSnapshot &snapshot)
 {
     bool allNodesReported = !isQuorumNode(guest.home, snapshot);
-    for (const Machine &machine : snapshot.machines) {
+    for (const MachineGuests &listed : lists.machines) {
+        const Machine &machine = listed.machine;
         if (machine.kind != MachineKind::Node)
             continue;
         const bool off = isConfirmedOff(machine, snapshot);
         const std::optional<bool> runs = isReportedByPacemaker(machine) && !off
             ? runsAccordingToPacemaker(machine, guest.id, snapshot)
-            : runsOn(machine, guest.id, off, snapshot);
+            : runsOn(listed, guest.id, off, snapshot);
         allNodesReported = allNodesReported
             && (runs.has_value() || belongsToSurvivor(guest, machine, snapshot)
                 || isProvenIdleByPacemaker(machine, snapshot));
-        if (off && machine.running.value.value_or(RunningGuests()).ids.contains(guest.id)) {
+        if (off && listed.running.find(guest.id)) {
             guest.downWithNode = machine.name;
             guest.offByCommand = commandedState(machine, snapshot) == CommandedState::Off;
         }
         if (!runs.value_or(false))
             continue;
         guest.hosts << machine.name;
-        fillRunState(guest, machine);
+        fillRunState(guest, listed);
     }
     if (guest.hosts.isEmpty() && allNodesReported)
         guest.state = GuestState::Stopped;
 }
 
-void fillHaService(GuestView &guest, const ClusterSnapshot &snapshot)
+void fillHaService(GuestView &guest, const GuestLists &lists, const ClusterSnapshot &snapshot)
 {
-    EvidenceRef evidence;
-    const HaService *service = serviceOf(guest.id, snapshot, &evidence);
+    const HaService *service = lists.services.find(guest.id);
     if (!service)
         return;
     guest.service = *service;
     guest.highlyAvailable = true;
-    guest.evidence << evidence;
+    guest.evidence << lists.haEvidence;
     guest.ownerLost = service->state == ServiceState::Started && service->owner
         && snapshot.machines.contains(*service->owner)
         && !isMachineReachable(machineOf(snapshot, *service->owner));
@@ -203,14 +253,13 @@ void fillHaService(GuestView &guest, const ClusterSnapshot &snapshot)
 
 // After the HA master fails, no manager reports for about two minutes. Its guests are still under
 // HA.
-void fillHaRequest(GuestView &guest, const ClusterSnapshot &snapshot)
+void fillHaRequest(GuestView &guest, const GuestLists &lists)
 {
-    const HaStatus *ha = mostReliableHaStatus(snapshot);
-    const HaRequest *request = ha ? firstWith(ha->requests, &HaRequest::guest, guest.id) : nullptr;
+    const HaRequest *request = lists.requests.find(guest.id);
     if (!request)
         return;
     guest.stopRequested = request->stopped;
-    if (!ha->managerResponds)
+    if (!lists.ha->managerResponds)
         guest.highlyAvailable = true;
 }
 
@@ -252,15 +301,15 @@ bool isPausedByMigration(const GuestView &guest, const ClusterSnapshot &snapshot
             && (guest.service || std::ranges::any_of(nodesOf(snapshot), isSending)));
 }
 
-GuestView guestView(int id, const ClusterSnapshot &snapshot)
+GuestView guestView(int id, const GuestLists &lists, const ClusterSnapshot &snapshot)
 {
     GuestView guest;
     guest.id = id;
-    fillPlacement(guest, snapshot);
+    fillPlacement(guest, lists, snapshot);
     fillSettings(guest, snapshot);
-    fillHostsAndState(guest, snapshot);
-    fillHaService(guest, snapshot);
-    fillHaRequest(guest, snapshot);
+    fillHostsAndState(guest, lists, snapshot);
+    fillHaService(guest, lists, snapshot);
+    fillHaRequest(guest, lists);
     if (isPausedByMigration(guest, snapshot))
         guest.state = GuestState::Running;
     classifySecondInstance(guest, snapshot);
@@ -269,10 +318,10 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
         if (!guest.movingTo.isEmpty() && machine.moves.contains(id))
             guest.moved = machine.moves.value(id);
     }
-    if (snapshot.configuration && firstWith(snapshot.configuration->haGuests, &HaGuest::vmid, id))
+    if (lists.configuredForHa.find(id))
         guest.highlyAvailable = true;
-    for (const NodeFact<BootGuests> &node : reportsOfFact(snapshot, &Machine::bootGuests))
-        guest.startsAtBoot = guest.startsAtBoot || node.reported.ids.contains(id);
+    for (const GuestIndex<int> &node : lists.startedAtBoot)
+        guest.startsAtBoot = guest.startsAtBoot || node.find(id);
     return guest;
 }
 
@@ -332,10 +381,11 @@ bool shouldRun(const GuestView &guest)
 
 QList<GuestView> guestsOf(const ClusterSnapshot &snapshot)
 {
+    const GuestLists lists = guestListsOf(snapshot);
     QList<GuestView> guests;
     for (const int id : guestIdsOf(snapshot)) {
         if (!isTemplate(id, snapshot))
-            guests << guestView(id, snapshot);
+            guests << guestView(id, lists, snapshot);
     }
     // The quorum node's own guests, such as a backup server, are not monitored.
     guests.removeIf([&snapshot](const GuestView &guest) {
@@ -352,7 +402,7 @@ std::optional<GuestView> guestWithId(int vmid, const ClusterSnapshot &snapshot)
     visitGuestIds(snapshot, [&](int id) { isListed = isListed || id == vmid; });
     if (!isListed || isTemplate(vmid, snapshot))
         return std::nullopt;
-    return guestView(vmid, snapshot);
+    return guestView(vmid, guestListsOf(snapshot, vmid), snapshot);
 }
 
 QList<GuestView> templatesOf(const ClusterSnapshot &snapshot)
@@ -360,7 +410,7 @@ QList<GuestView> templatesOf(const ClusterSnapshot &snapshot)
     QList<GuestView> templates;
     for (const int id : guestIdsOf(snapshot)) {
         if (isTemplate(id, snapshot))
-            templates << guestView(id, snapshot);
+            templates << guestView(id, guestListsOf(snapshot, id), snapshot);
     }
     return templates;
 }

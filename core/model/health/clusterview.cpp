@@ -31,8 +31,11 @@ const GuestView *guestOf(const ClusterView &view, int id)
 
 const GuestView *guestWithName(const ClusterView &view, const QString &name)
 {
+    const GuestView *numbered = guestOf(view, name.toInt());
+    if (numbered && shortGuestName(numbered->id, numbered->name) == name)
+        return numbered;
     return firstOf(view.guests, [&name](const GuestView &guest) {
-        return shortGuestName(guest.id, guest.name) == name;
+        return isIdFromGuestName(guest.id) && shortGuestName(guest.id, guest.name) == name;
     });
 }
 

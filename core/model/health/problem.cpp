@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/problem.h"
 
-#include "core/model/facts/firstof.h"
+#include "core/model/health/findproblem.h"
 #include "core/model/health/verdicts.h"
 
 #include <algorithm>
@@ -83,9 +83,8 @@ std::optional<Problem> urgentProblem(const Problems &problems)
 
 const Problem &rootCauseOf(const Problem &problem, const Problems &problems)
 {
-    const Problem *cause = problem.explainedBy.isEmpty()
-        ? nullptr
-        : firstWith(problems, &Problem::id, problem.explainedBy);
+    const Problem *cause
+        = problem.explainedBy.isEmpty() ? nullptr : findProblem(problems, problem.explainedBy);
     return cause ? rootCauseOf(*cause, problems) : problem;
 }
 } // namespace Core

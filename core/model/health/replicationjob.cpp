@@ -5,6 +5,7 @@
 #include "core/model/facts/calendarevent.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/facts/guestindex.h"
 
 #include <algorithm>
 
@@ -305,10 +306,13 @@ SentReplicas replicasSentBy(const Machine &source)
     if (!runs || !files)
         return {};
     SentReplicas sent{.evidence = source.pveReplicationRuns.evidence};
+    const GuestIndex<GuestReplication> jobs(files->copies, &GuestReplication::guest);
     for (const PveReplicationRun &run : *runs) {
         sent.nodeTime = run.readAt;
-        if (const GuestReplication *job = replicationJobTo(run.guest, run.target, *files);
-            job && run.last)
+        const GuestReplication *job = jobs.find(run.guest);
+        if (job && job->target != run.target) // it may have a job for each target
+            job = replicationJobTo(run.guest, run.target, *files);
+        if (job && run.last)
             sent.all << SentReplicas::Replica{*job, *run.last};
     }
     return sent;

@@ -50,7 +50,10 @@ void classifySecondInstance(GuestView &guest, const ClusterSnapshot &snapshot)
     if (guest.hosts.isEmpty())
         return;
     const bool hasTwoProcesses = guest.hosts.size() > 1;
-    if ((guest.service || hasTwoProcesses) && isMigrationReported(guest.id, snapshot)) {
+    const bool isMigrating = guest.service
+        ? guest.service->state == ServiceState::Migrating
+        : hasTwoProcesses && isMigrationReported(guest.id, snapshot);
+    if (isMigrating) {
         guest.mayRunTwice = hasLockWithoutTask(guest, snapshot);
         if (!guest.mayRunTwice)
             guest.movingTo = migrationTargetOf(guest, snapshot);

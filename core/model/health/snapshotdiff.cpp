@@ -3,6 +3,7 @@
 #include "core/model/health/snapshotdiff.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/facts/guestindex.h"
 #include "core/model/prediction/clusterkind.h"
 
 #include <array>
@@ -237,12 +238,12 @@ void addServiceEvent(Events &events, const GuestView &before, const GuestView &a
 // Guest events are reported once per cluster, not once per observer.
 void addGuestEvents(Events &events, const ClusterSnapshot &before, const ClusterSnapshot &after)
 {
-    QMap<int, GuestView> old;
-    for (const GuestView &guest : guestsOf(before))
-        old.insert(guest.id, guest);
+    const QList<GuestView> earlier = guestsOf(before);
+    const GuestIndex<GuestView> old(earlier, &GuestView::id);
+    const QString manager = kindOf(after).words().haManager;
     for (const GuestView &now : guestsOf(after)) {
-        const auto was = old.constFind(now.id);
-        if (was == old.cend())
+        const GuestView *was = old.find(now.id);
+        if (!was)
             continue;
         const bool moves = !now.movingTo.isEmpty() && was->movingTo == now.movingTo;
         const bool samePlacement
@@ -253,7 +254,7 @@ void addGuestEvents(Events &events, const ClusterSnapshot &before, const Cluster
         if (!now.mayRunTwice
             && ((!moves && !samePlacement) || (was->state != now.state && !keepsExecuting)))
             events << guestEvent(now);
-        addServiceEvent(events, *was, now, kindOf(after).words().haManager);
+        addServiceEvent(events, *was, now, manager);
     }
 }
 

@@ -18,6 +18,8 @@
 #include "core/stack/pve3/pve3problems.h"
 #include "core/stack/pve3/rescueplan.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace Core
@@ -110,10 +112,19 @@ Veto takeoverRestrictionOf(const GuestView &guest, const NodeName &to,
     if (configured && configured->onlyOn && !configured->onlyOn->contains(to))
         return {Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "its failover domain excludes %1"),
                 to.text()};
+    QSet<int> exclusive;
+    if (snapshot.configuration) {
+        for (const HaGuest &entry : snapshot.configuration->haGuests) {
+            if (entry.exclusive)
+                exclusive << entry.vmid;
+        }
+    }
+    if (exclusive.isEmpty())
+        return {};
     Veto race;
     for (const HaService &other : ha.services) {
         if (other.state != ServiceState::Started || other.guest == guest.id
-            || !(isExclusive(configuredGuest(snapshot, other.guest)) || isExclusive(configured)))
+            || !(exclusive.contains(other.guest) || isExclusive(configured)))
             continue;
         if (other.owner == to)
             return {Fate::StaysDown,
