@@ -16,6 +16,19 @@ bool isMaskedWhenRead(const ProbeResult &result)
     constexpr qsizetype longestOutput = 4096;
     return result.output.size() + result.errors.size() <= longestOutput;
 }
+
+ProbeResult readableEvidence(const ProbeResult &stored)
+{
+    return isMaskedWhenRead(stored) ? withoutSecrets(stored) : stored;
+}
+
+std::optional<std::chrono::milliseconds> ageOfResult(const LastSeen &seen, const QDateTime &now)
+{
+    if (!seen.at.isValid())
+        return std::nullopt;
+    // The workstation's clock may be set back; a result from the future gets an age of 0.
+    return std::chrono::milliseconds(std::max<qint64>(0, seen.at.msecsTo(now)));
+}
 } // namespace
 
 SnapshotStore::SnapshotStore(const Clock &clock, QObject *parent)
@@ -26,8 +39,7 @@ SnapshotStore::SnapshotStore(const Clock &clock, QObject *parent)
 
 ProbeResult SnapshotStore::evidence(const NodeName &machine, const ProbeId &probe) const
 {
-    const ProbeResult result = m_evidence.value({machine, probe});
-    return isMaskedWhenRead(result) ? withoutSecrets(result) : result;
+    return readableEvidence(m_evidence.value({machine, probe}));
 }
 
 std::optional<LastSeen> SnapshotStore::lastSeen(const NodeName &machine, const ProbeId &probe) const
@@ -38,11 +50,21 @@ std::optional<LastSeen> SnapshotStore::lastSeen(const NodeName &machine, const P
 
 std::optional<std::chrono::milliseconds> SnapshotStore::age(const EvidenceRef &evidence) const
 {
-    const std::optional<LastSeen> seen = lastSeen(evidence.machine, evidence.probe);
-    if (!seen || !seen->at.isValid())
-        return std::nullopt;
-    // The workstation's clock may be set back; a result from the future gets an age of 0.
-    return std::chrono::milliseconds(std::max<qint64>(0, seen->at.msecsTo(m_clock.now())));
+    return ageOfResult(m_seen.value({evidence.machine, evidence.probe}), m_clock.now());
+}
+
+AgeOf SnapshotStore::frozenAges() const
+{
+    return [seen = m_seen, now = m_clock.now()](const EvidenceRef &evidence) {
+        return ageOfResult(seen.value({evidence.machine, evidence.probe}), now);
+    };
+}
+
+SnapshotStore::EvidenceOf SnapshotStore::frozenEvidence() const
+{
+    return [stored = m_evidence](const EvidenceRef &evidence) {
+        return readableEvidence(stored.value({evidence.machine, evidence.probe}));
+    };
 }
 
 AgeOf SnapshotStore::ages() const
@@ -67,7 +89,6 @@ void SnapshotStore::reset(const QString &clusterName, const QList<Machine> &mach
     m_evidence.clear();
     m_seen.clear();
     m_paths.clear();
-    m_outlook = {};
     m_current = std::make_shared<const ClusterSnapshot>(withDetectedStack(std::move(next)));
     emit published(m_current, {});
 }
@@ -83,12 +104,7 @@ void SnapshotStore::apply(const QList<Patch> &patches)
     const SnapshotPtr before = std::exchange(
         m_current, std::make_shared<const ClusterSnapshot>(withDetectedStack(std::move(next))));
     const SnapshotPtr now = m_current;
-    QList<Event> events = diff(*before, *now);
-    const std::optional<Event> outlook
-        = equalIgnoringCounters(*before, *now) ? std::nullopt : m_outlook.record(*now);
-    if (outlook)
-        events << *outlook;
-    emit published(now, events);
+    emit published(now, diff(*before, *now));
 }
 
 void SnapshotStore::setEvidence(const ProbeResult &result, const LastSeen &seen)

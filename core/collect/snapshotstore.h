@@ -6,11 +6,12 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/patch.h"
 #include "core/model/health/snapshotdiff.h"
-#include "core/model/prediction/outlook.h"
 #include "core/provider/provider.h"
 
 #include <QHash>
 #include <QObject>
+
+#include <functional>
 
 namespace Core
 {
@@ -46,6 +47,10 @@ public:
     // The current age of a fact, or nullopt if it was never observed.
     std::optional<std::chrono::milliseconds> age(const EvidenceRef &evidence) const;
     AgeOf ages() const; // age() as a function object; the store must outlive it
+    // Copies of the ages and the evidence as they are now, which any thread can read.
+    using EvidenceOf = std::function<ProbeResult(const EvidenceRef &)>;
+    AgeOf frozenAges() const;
+    EvidenceOf frozenEvidence() const;
     PathState path(const NodeName &machine) const;
 
     // Initializes the store with the profile's machines and no facts. `lastKnown` is the cluster
@@ -64,7 +69,6 @@ signals:
 private:
     const Clock &m_clock;
     SnapshotPtr m_current;
-    Outlook m_outlook;
     QHash<std::pair<NodeName, ProbeId>, ProbeResult> m_evidence;
     QHash<std::pair<NodeName, ProbeId>, LastSeen> m_seen;
     QHash<NodeName, PathState> m_paths;

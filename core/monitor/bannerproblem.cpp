@@ -16,14 +16,6 @@ namespace Core
 {
 namespace
 {
-TrackedProblem withTracking(const Problem &problem, const ClusterMonitor &monitor)
-{
-    const QList<TrackedProblem> all = monitor.problems();
-    const TrackedProblem *found = firstOf(
-        all, [id = problem.id()](const TrackedProblem &entry) { return entry.problem.id() == id; });
-    return found ? *found : TrackedProblem{problem};
-}
-
 bool isOpenAndCritical(const IncidentRecord &record)
 {
     return !record.until.isValid() && !record.planned && record.severity == VerdictState::Bad
@@ -94,7 +86,7 @@ std::optional<TrackedProblem> silentClusterProblem(const ClusterMonitor &monitor
         = [&states](const Machine &node) { return states.hasGoneSilent(node); };
     if (!critical && std::ranges::none_of(view.snapshot->machines, hasGoneSilent))
         return std::nullopt;
-    TrackedProblem tracked = withTracking(*silence, monitor);
+    TrackedProblem tracked = monitor.withTracking(*silence);
     const IncidentRecord *own = firstWith(records, &IncidentRecord::id, tracked.incident);
     const bool isPlanned = own && own->planned && !critical && silence->state != VerdictState::Bad;
     tracked.problem.state = isPlanned ? VerdictState::Warning : VerdictState::Bad;
@@ -145,7 +137,7 @@ std::optional<TrackedProblem> bannerProblemOf(const ClusterMonitor &monitor,
     const Problems &problems = monitor.view().health.problems;
     const Problem *worst = worstProblemOfVerdicts(problems);
     if (worst && (!leading || isMilder(leading->problem.state, worst->state))) {
-        leading = withTracking(rootCauseOf(*worst, problems), monitor);
+        leading = monitor.withTracking(rootCauseOf(*worst, problems));
         leading->problem.state = worst->state;
     }
     if (const ProblemRow *row = leading ? rows.openRowOf(leading->problem.id()) : nullptr)

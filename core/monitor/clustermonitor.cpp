@@ -2,17 +2,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/monitor/clustermonitor.h"
 
+#include "core/base/whendone.h"
 #include "core/collect/snapshotstore.h"
 #include "core/incidents/acceptances.h"
-#include "core/incidents/failoverproofs.h"
 #include "core/incidents/incidentidentity.h"
 #include "core/incidents/incidentstore.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/incidenttracker.h"
-#include "core/incidents/loggedproblems.h"
 #include "core/model/facts/firstof.h"
+#include "core/monitor/assessment.h"
 #include "core/monitor/pastnotes.h"
 #include "core/monitor/pastrecorder.h"
+
+#include <QFuture>
+#include <QScopedValueRollback>
+#include <QThreadPool>
 
 #include <utility>
 
@@ -22,7 +26,19 @@ namespace
 {
 constexpr std::chrono::seconds incidentInterval{1};
 constexpr std::chrono::seconds steadyIncidentInterval{5};
-constexpr qint64 firstPollsEndWithin = 30; // seconds
+
+struct PreparedAssessment {
+    std::shared_ptr<const Assessment> assessment;
+    std::any prepared = {};
+};
+
+OutputOf outputFrom(const SnapshotStore::EvidenceOf &evidenceOf)
+{
+    return [evidenceOf](const EvidenceRef &evidence) {
+        const ProbeResult result = evidenceOf(evidence);
+        return result.output + result.errors;
+    };
+}
 
 // `chosen` is a part of `all`. `shown` is null if the tracker's own incidents are shown.
 QList<TrackedProblem> withIncidents(const Problems &chosen, const Problems &all,
@@ -55,21 +71,23 @@ QList<TrackedProblem> withIncidents(const Problems &chosen, const Problems &all,
 ClusterMonitor::ClusterMonitor(const SnapshotStore &store, const Clock &clock)
     : ClusterMonitor(
         store.current(), [&clock] { return clock.now(); }, store.ages(),
-        [&store](const EvidenceRef &evidence) {
-            const ProbeResult result = store.evidence(evidence.machine, evidence.probe);
-            return result.output + result.errors;
-        })
+        outputFrom([&store](const EvidenceRef &evidence) {
+            return store.evidence(evidence.machine, evidence.probe);
+        }))
 {
+    m_store = &store;
     connect(&store, &SnapshotStore::published, this, &ClusterMonitor::update);
 }
 
 ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime()> now, AgeOf age,
                                std::function<QByteArray(const EvidenceRef &)> output)
     : m_now(std::move(now)), m_age(std::move(age)), m_output(std::move(output)), m_opened(m_now()),
+      m_assessment(std::make_shared<const Assessment>()),
       m_incidents(std::make_unique<IncidentStore>())
 {
     m_incidentTimer.setInterval(incidentInterval);
-    connect(&m_incidentTimer, &QTimer::timeout, this, &ClusterMonitor::advanceIncidents);
+    connect(&m_incidentTimer, &QTimer::timeout, this,
+            [this] { request({.advancesIncidents = true}); });
     // An open incident from the file or from the logs has to be continued or ended.
     connect(m_incidents.get(), &IncidentStore::changed, this, [this] {
         if (!m_incidentTimer.isActive())
@@ -80,7 +98,9 @@ ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime
             &ClusterMonitor::applyAcceptanceChanges, Qt::QueuedConnection);
     connect(m_incidents.get(), &IncidentStore::loaded, this, [this] {
         m_hasStoredIncidents = true;
-        assess();
+        assessNow({}); // the tracker, which evaluates next, must see the stored acceptances
+        if (m_isAssessing) // that assessment lacks the stored incidents
+            request({.announcesChange = true});
     });
     connect(m_incidents.get(), &IncidentStore::ended, this, &ClusterMonitor::summarize);
     connect(m_incidents.get(), &IncidentStore::loaded, this, &ClusterMonitor::markOutagesInLanes);
@@ -96,8 +116,28 @@ ClusterMonitor::~ClusterMonitor()
 
 void ClusterMonitor::startTracking(IncidentStore &store)
 {
+    OutputOf output;
+    if (m_output) {
+        output = [this](const EvidenceRef &evidence) {
+            return m_outputOfChange ? m_outputOfChange(evidence) : m_output(evidence);
+        };
+    }
     m_tracker = std::make_unique<IncidentTracker>(
-        store, IncidentTracker::Sources{m_view, m_past.log, m_now, m_output});
+        store, IncidentTracker::Sources{m_view, m_past.log, m_now, output});
+}
+
+void ClusterMonitor::assessOn(QThreadPool &pool)
+{
+    Q_ASSERT(m_store);
+    m_pool = &pool;
+}
+
+void ClusterMonitor::setPreparation(Preparation preparation)
+{
+    if (std::exchange(m_preparation, preparation) == preparation)
+        return;
+    ++m_preparationRevision;
+    m_prepared.reset();
 }
 
 void ClusterMonitor::followAuditLog(Journal &journal, const QString &cluster)
@@ -107,10 +147,8 @@ void ClusterMonitor::followAuditLog(Journal &journal, const QString &cluster)
 
 void ClusterMonitor::setSetupProblems(const Problems &problems)
 {
-    if (std::exchange(m_setupProblems, problems) == problems)
-        return;
-    assess();
-    emit changed({});
+    if (std::exchange(m_setupProblems, problems) != problems)
+        request({.announcesChange = true});
 }
 
 void ClusterMonitor::setForeignIncidents(const QList<IncidentRecord> &records)
@@ -120,57 +158,178 @@ void ClusterMonitor::setForeignIncidents(const QList<IncidentRecord> &records)
     refreshAges();
 }
 
-void ClusterMonitor::assess()
+void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &events)
 {
-    const QDateTime now = m_now();
-    m_assessedAt = now;
-    m_acceptances = m_incidents->acceptances();
-    const QList<IncidentRecord> &records
-        = m_foreignIncidents ? *m_foreignIncidents : m_incidents->records();
-    const Problems untested
-        = m_hasStoredIncidents ? untestedFailoverProblems(records, m_view, now) : Problems();
-    QStringList announced;
-    for (const IncidentRecord &record : records) {
-        if (!record.until.isValid() && record.origin != IncidentOrigin::Logs)
-            announced << record.problems;
-    }
-    m_view.health
-        = m_assessment.health(*m_view.snapshot,
-                              {.age = m_age,
-                               .now = now,
-                               .remembered = m_fenceLoop.problems(now) + m_failures.problems(now)
-                                   + m_configuration.problems() + m_setupProblems + untested
-                                   + loggedFaultProblems(records, now),
-                               .acceptances = m_acceptances,
-                               .announced = announced});
-    m_laterFaults.detachFromEarlierCause(m_view.health.problems, now);
-    const QHash<QString, Since> earlier = std::exchange(m_problemAges, {});
-    const Since fresh{now, m_opened.secsTo(now) <= firstPollsEndWithin};
-    for (const Problem &problem : std::as_const(m_view.health.problems)) {
-        const QString topic = problemTopicOf(problem.id());
-        m_problemAges.insert(topic, earlier.value(topic, fresh));
-    }
+    request({.snapshot = snapshot,
+             .events = events,
+             .output = m_pool ? outputFrom(m_store->frozenEvidence()) : m_output});
 }
 
-void ClusterMonitor::advanceIncidents()
+void ClusterMonitor::refreshAges()
 {
-    assess();
-    m_past.lanes.record(m_view, m_assessedAt); // a problem can change with time alone
-    m_tracker->evaluate();
-    m_incidents->mergeAcceptances(
-        revocationsOfWorsenedProblems(m_acceptances, m_view.health.problems, m_now()));
-    if (m_tracker->isBusy())
-        m_incidentTimer.start(m_tracker->isSteady() ? steadyIncidentInterval : incidentInterval);
-    else
-        m_incidentTimer.stop();
+    request({.refreshesAges = true});
 }
 
 void ClusterMonitor::applyAcceptanceChanges()
 {
-    if (m_acceptances == m_incidents->acceptances())
+    if (m_assessment->acceptances() != m_incidents->acceptances())
+        request({.advancesIncidents = true, .announcesChange = true});
+}
+
+void ClusterMonitor::request(AssessmentRequest request)
+{
+    if (m_pool) {
+        m_waiting.add(request);
+        assessNextInBackground();
         return;
-    advanceIncidents();
-    emit changed({});
+    }
+    takeIfOnlyCountersChanged(request);
+    if (request.isEmpty())
+        return;
+    const qsizetype problemCount = m_assessment->problemAges().size();
+    assessNow(request);
+    followUp(request, problemCount);
+}
+
+void ClusterMonitor::assessNextInBackground()
+{
+    while (!m_isAssessing && !m_waiting.isEmpty()) {
+        AssessmentRequest request = m_waiting.take();
+        takeIfOnlyCountersChanged(request);
+        if (!request.isEmpty())
+            assessInBackground(request);
+    }
+}
+
+// The job holds only copies, so the monitor may be destroyed while it runs.
+void ClusterMonitor::assessInBackground(const AssessmentRequest &request)
+{
+    m_isAssessing = true;
+    const auto job = [earlier = m_assessment, homes = m_past.homes,
+                      preparation = m_preparation](const AssessmentInput &input) {
+        PreparedAssessment result{std::make_shared<const Assessment>(earlier->next(input))};
+        if (preparation) {
+            ClusterView view = result.assessment->view();
+            GuestHomes newHomes = homes;
+            newHomes.record(view.guests, input.now);
+            view.homes = newHomes.all();
+            result.prepared = preparation(view, input.age, input.now);
+        }
+        return result;
+    };
+    const auto take = [this, request,
+                       revision = m_preparationRevision](const PreparedAssessment &result) {
+        // The tracker would otherwise alert about a problem that has just been accepted.
+        if (result.assessment->acceptances() != m_incidents->acceptances())
+            return assessInBackground(request);
+        const qsizetype problemCount = m_assessment->problemAges().size();
+        show(result.assessment, revision == m_preparationRevision ? result.prepared : std::any());
+        followUp(request, problemCount);
+        m_isAssessing = false;
+        assessNextInBackground();
+    };
+    whenDone(QtFuture::makeReadyFuture(inputFor(request)).then(m_pool, job), this, take);
+}
+
+// Such a snapshot needs no assessment, so it is removed from the request.
+void ClusterMonitor::takeIfOnlyCountersChanged(AssessmentRequest &request)
+{
+    if (!request.snapshot || !request.events.isEmpty() || !m_view.snapshot
+        || !equalIgnoringCounters(*m_view.snapshot, *request.snapshot))
+        return;
+    m_view.snapshot = std::exchange(request.snapshot, {}); // readers poll it for ages and counters
+    const auto interval = m_tracker->isSteady() ? steadyIncidentInterval : incidentInterval;
+    const QDateTime &assessedAt = m_assessment->time();
+    const QDateTime now = m_now();
+    const bool hasExpired
+        = std::ranges::any_of(m_assessment->acceptances(), [&](const Acceptance &item) {
+              return assessedAt < item.until && item.until <= now;
+          });
+    if (hasExpired || (m_tracker->isBusy() && std::abs(assessedAt.secsTo(now)) >= interval.count()))
+        request.advancesIncidents = true;
+    storeChanges();
+}
+
+AssessmentInput ClusterMonitor::inputFor(const AssessmentRequest &request) const
+{
+    return {.snapshot = request.snapshot ? request.snapshot : m_view.snapshot,
+            .isNewSnapshot = request.snapshot != nullptr,
+            .now = m_now(),
+            .opened = m_opened,
+            .age = m_pool ? m_store->frozenAges() : m_age,
+            .output = request.output,
+            .incidents = m_foreignIncidents ? *m_foreignIncidents : m_incidents->records(),
+            .hasStoredIncidents = m_hasStoredIncidents,
+            .acceptances = m_incidents->acceptances(),
+            .setupProblems = m_setupProblems};
+}
+
+void ClusterMonitor::assessNow(const AssessmentRequest &request)
+{
+    show(std::make_shared<const Assessment>(m_assessment->next(inputFor(request))), {});
+}
+
+// The only place where the view gets other states, and it replaces all of them.
+void ClusterMonitor::show(std::shared_ptr<const Assessment> assessment, std::any prepared)
+{
+    m_view = assessment->view();
+    m_view.homes = m_past.homes.all();
+    m_assessment.swap(assessment);
+    m_prepared.swap(prepared);
+    if (m_pool) // freeing the data of a thousand guests takes milliseconds
+        m_pool->start([assessment = std::move(assessment), prepared = std::move(prepared)] {});
+}
+
+void ClusterMonitor::followUp(const AssessmentRequest &request, qsizetype earlierProblemCount)
+{
+    const bool announces = request.snapshot || request.announcesChange;
+    QList<Event> events = request.events;
+    if (m_store && m_assessment->failoverEvent())
+        events << *m_assessment->failoverEvent();
+    {
+        const QScopedValueRollback changing(m_isChanging, m_isChanging || announces);
+        const QScopedValueRollback output(m_outputOfChange, request.output);
+        if (request.snapshot)
+            recordSnapshot(events);
+        if (request.advancesIncidents)
+            advanceIncidents();
+    }
+    if (request.snapshot || request.advancesIncidents)
+        storeChanges();
+    if (announces)
+        emit changed(events);
+    if (!request.refreshesAges)
+        return;
+    // Evidence can become stale, and an acceptance can expire, without a new snapshot.
+    const bool mayHaveChanged = earlierProblemCount != m_assessment->problemAges().size()
+        || !m_assessment->acceptances().isEmpty();
+    if (mayHaveChanged && !m_incidentTimer.isActive())
+        m_incidentTimer.start(incidentInterval);
+    emit agesRefreshed();
+}
+
+void ClusterMonitor::recordSnapshot(const QList<Event> &events)
+{
+    const QDateTime now = m_now();
+    m_past.homes.record(m_view.guests, now);
+    m_view.homes = m_past.homes.all();
+    m_past.lanes.record(m_view, now);
+    m_past.log.add(events, now);
+    m_tracker->processSnapshot();
+    if (m_tracker->isBusy() && (!m_incidentTimer.isActive() || !m_tracker->isSteady()))
+        m_incidentTimer.start(incidentInterval);
+}
+
+void ClusterMonitor::advanceIncidents()
+{
+    m_past.lanes.record(m_view, m_now()); // a problem can change with time alone
+    m_tracker->evaluate();
+    m_incidents->mergeAcceptances(revocationsOfWorsenedProblems(m_assessment->acceptances(),
+                                                                m_view.health.problems, m_now()));
+    if (m_tracker->isBusy())
+        m_incidentTimer.start(m_tracker->isSteady() ? steadyIncidentInterval : incidentInterval);
+    else
+        m_incidentTimer.stop();
 }
 
 void ClusterMonitor::summarize(const IncidentRecord &ended)
@@ -180,7 +339,8 @@ void ClusterMonitor::summarize(const IncidentRecord &ended)
     m_past.lanes.markOutages(ended.outages);
     m_past.log.add({summaryEventOf(ended)}, m_now());
     storeChanges();
-    emit changed({});
+    if (!m_isChanging)
+        emit changed({});
 }
 
 void ClusterMonitor::markOutagesInLanes()
@@ -207,7 +367,21 @@ std::optional<IncidentRecord> ClusterMonitor::resolvedIncident() const
 QList<TrackedProblem> ClusterMonitor::problems() const
 {
     return withIncidents(m_view.health.problems, m_view.health.problems, *m_tracker,
-                         m_hiddenIncidents ? m_incidents.get() : nullptr, m_problemAges);
+                         m_hiddenIncidents ? m_incidents.get() : nullptr,
+                         m_assessment->problemAges());
+}
+
+TrackedProblem ClusterMonitor::withTracking(const Problem &problem) const
+{
+    return withIncidents({problem}, m_view.health.problems, *m_tracker,
+                         m_hiddenIncidents ? m_incidents.get() : nullptr,
+                         m_assessment->problemAges())
+        .first();
+}
+
+ProblemSummary ClusterMonitor::problemSummary(Readings readings) const
+{
+    return summaryOfRows(m_assessment->problemRows(), readings);
 }
 
 std::optional<TrackedProblem> ClusterMonitor::leadingProblem() const
@@ -222,9 +396,9 @@ std::optional<TrackedProblem> ClusterMonitor::leadingProblem() const
             || (urgent && problem.kind == urgent->kind && problem.subject == urgent->subject))
             candidates << problem;
     }
-    const QList<TrackedProblem> all
-        = withIncidents(candidates, m_view.health.problems, *m_tracker,
-                        m_hiddenIncidents ? m_incidents.get() : nullptr, m_problemAges);
+    const QList<TrackedProblem> all = withIncidents(candidates, m_view.health.problems, *m_tracker,
+                                                    m_hiddenIncidents ? m_incidents.get() : nullptr,
+                                                    m_assessment->problemAges());
     const TrackedProblem *first = firstOf(all, [&urgent](const TrackedProblem &candidate) {
         return urgent && candidate.problem.id() == urgent->id();
     });
@@ -241,44 +415,6 @@ std::optional<TrackedProblem> ClusterMonitor::leadingProblem() const
     return leading ? std::optional(*leading) : std::nullopt;
 }
 
-void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &events)
-{
-    if (events.isEmpty() && m_view.snapshot && equalIgnoringCounters(*m_view.snapshot, *snapshot)) {
-        m_view.snapshot = snapshot; // readers poll it for ages and counters
-        const auto interval = m_tracker->isSteady() ? steadyIncidentInterval : incidentInterval;
-        const QDateTime now = m_now();
-        const bool hasExpired = std::ranges::any_of(m_acceptances, [&](const Acceptance &item) {
-            return m_assessedAt < item.until && item.until <= now;
-        });
-        if (hasExpired
-            || (m_tracker->isBusy() && std::abs(m_assessedAt.secsTo(now)) >= interval.count()))
-            advanceIncidents();
-        storeChanges();
-        return;
-    }
-    const QDateTime now = m_now();
-    if (m_view.snapshot)
-        m_assessment.advance(*m_view.snapshot, *snapshot);
-    else
-        m_assessment = HealthAssessment(*snapshot);
-    m_view
-        = {snapshot, {}, m_assessment.guests(), m_assessment.replication(), m_assessment.apart()};
-    m_fenceLoop.record(*snapshot, m_view.guests, now);
-    m_failures.record(*snapshot, now);
-    m_configuration.update(*snapshot, m_output);
-    assess();
-    m_past.homes.record(m_view.guests, now);
-    m_view.homes = m_past.homes.all();
-    m_past.lanes.record(m_view, now);
-    m_past.log.add(events, now);
-
-    m_tracker->processSnapshot();
-    if (m_tracker->isBusy() && (!m_incidentTimer.isActive() || !m_tracker->isSteady()))
-        m_incidentTimer.start(incidentInterval);
-    storeChanges();
-    emit changed(events);
-}
-
 void ClusterMonitor::restart(const SnapshotPtr &snapshot, const ClusterPast &past,
                              const QList<IncidentRecord> &recorded)
 {
@@ -286,16 +422,13 @@ void ClusterMonitor::restart(const SnapshotPtr &snapshot, const ClusterPast &pas
     m_past.lanes.clear(); // an assignment would not increase the revision
     m_past.lanes.restoreStored(past.lanes.lanes());
     m_past.homes = past.homes;
-    m_fenceLoop = {};
-    m_failures = {};
-    m_laterFaults = {};
-    m_problemAges.clear();
     m_incidents->replace(recorded);
     // The tracker still links the problems to their incidents.
     auto unlisted = std::make_unique<IncidentStore>();
     unlisted->replace(recorded);
     startTracking(*unlisted);
     m_hiddenIncidents = std::move(unlisted);
+    m_assessment = std::make_shared<const Assessment>(m_assessment->withoutPast());
     m_view = {};
     update(snapshot, {});
 }
@@ -309,16 +442,6 @@ void ClusterMonitor::setRecordedIncidents(const QList<IncidentRecord> &recorded)
         if (record.until.isValid() && (!known || !known->until.isValid()))
             summarize(record);
     }
-}
-
-void ClusterMonitor::refreshAges()
-{
-    const qsizetype before = m_problemAges.size();
-    assess();
-    // Evidence can become stale, and an acceptance can expire, without a new snapshot.
-    const bool mayHaveChanged = before != m_problemAges.size() || !m_acceptances.isEmpty();
-    if (mayHaveChanged && !m_incidentTimer.isActive())
-        m_incidentTimer.start(incidentInterval);
 }
 
 void ClusterMonitor::recordTo(History *history)
@@ -347,6 +470,8 @@ void ClusterMonitor::restore(Past stored)
     }
     m_past.homes.restoreStored(restored.homes);
     m_view.homes = m_past.homes.all();
+    ++m_preparationRevision;
+    m_prepared.reset();
     emit changed({});
 }
 

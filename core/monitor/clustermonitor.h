@@ -2,23 +2,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/incidents/fenceloop.h"
-#include "core/incidents/laterfaults.h"
-#include "core/incidents/risingfailures.h"
 #include "core/model/health/clusterview.h"
-#include "core/model/health/healthassessment.h"
+#include "core/model/health/problemrows.h"
+#include "core/monitor/assessmentqueue.h"
 #include "core/monitor/clusterpast.h"
-#include "core/monitor/configurationadvice.h"
 
 #include <QObject>
 #include <QTimer>
 
+#include <any>
 #include <functional>
 #include <memory>
 #include <optional>
 
+class QThreadPool;
+
 namespace Core
 {
+class Assessment;
 class Clock;
 class History;
 class IncidentStore;
@@ -26,6 +27,7 @@ class IncidentTracker;
 class Journal;
 class PastRecorder;
 class SnapshotStore;
+struct AssessmentInput;
 struct IncidentRecord;
 struct Past;
 
@@ -52,10 +54,27 @@ public:
                    std::function<QByteArray(const EvidenceRef &)> output = {});
     ~ClusterMonitor() override;
 
+    // From now on, snapshots are assessed on a thread of the pool, which must outlive the monitor.
+    // The view then follows the store with a delay, and changes in one step. Without a pool, every
+    // function has its effect when it returns. Only for a monitor that follows a live store.
+    void assessOn(QThreadPool &pool);
+    bool isAssessing() const { return m_isAssessing; }
+    // Whether changed() is about to follow, so that a change of the incidents needs no reaction.
+    bool isChanging() const { return m_isChanging; }
+
+    // Work that a front end needs for each view, done on the pool along with the assessment. The
+    // function may use only its arguments. Null for none.
+    using Preparation = std::any (*)(const ClusterView &, const AgeOf &, const QDateTime &now);
+    void setPreparation(Preparation preparation);
+    // Its result for view(). If it is empty, the front end has to do the work itself.
+    const std::any &prepared() const { return m_prepared; }
+
     // These references stay valid as long as the monitor.
     const ClusterView &view() const { return m_view; }
     const ClusterPast &past() const { return m_past; }
     QList<TrackedProblem> problems() const; // worst first
+    TrackedProblem withTracking(const Problem &problem) const; // for one of the view's problems
+    ProblemSummary problemSummary(Readings readings) const;
     // For the banner: the most urgent problem, unless a worse one has opened another incident.
     std::optional<TrackedProblem> leadingProblem() const;
     IncidentStore &incidents() { return *m_incidents; }
@@ -83,10 +102,19 @@ public:
 signals:
     // Not emitted when only counters changed. `events` are those of the new snapshot.
     void changed(const QList<Core::Event> &events);
+    void agesRefreshed(); // refreshAges() has had its effect
 
 private:
     void startTracking(IncidentStore &store);
-    void assess();
+    void request(AssessmentRequest request);
+    void assessNextInBackground();
+    void assessInBackground(const AssessmentRequest &request);
+    void takeIfOnlyCountersChanged(AssessmentRequest &request);
+    AssessmentInput inputFor(const AssessmentRequest &request) const;
+    void assessNow(const AssessmentRequest &request);
+    void show(std::shared_ptr<const Assessment> assessment, std::any prepared);
+    void followUp(const AssessmentRequest &request, qsizetype earlierProblemCount);
+    void recordSnapshot(const QList<Event> &events);
     void advanceIncidents();
     void applyAcceptanceChanges();
     void summarize(const IncidentRecord &ended);
@@ -99,14 +127,16 @@ private:
     const QDateTime m_opened;
     ClusterView m_view;
     ClusterPast m_past;
-    HealthAssessment m_assessment;
-    QDateTime m_assessedAt;
-    QHash<QString, Since> m_problemAges; // by topic
-    QList<Acceptance> m_acceptances; // as of the last assessment
-    FenceLoop m_fenceLoop;
-    RisingFailures m_failures;
-    LaterFaults m_laterFaults;
-    ConfigurationAdvice m_configuration;
+    const SnapshotStore *m_store = nullptr; // null if the snapshots are passed to update()
+    std::shared_ptr<const Assessment> m_assessment; // that of m_view; never null
+    QThreadPool *m_pool = nullptr;
+    AssessmentQueue m_waiting;
+    bool m_isAssessing = false;
+    bool m_isChanging = false;
+    std::function<QByteArray(const EvidenceRef &)> m_outputOfChange; // set while m_isChanging
+    Preparation m_preparation = nullptr;
+    quint64 m_preparationRevision = 0; // changes when a running preparation becomes outdated
+    std::any m_prepared;
     Problems m_setupProblems;
     const std::unique_ptr<IncidentStore> m_incidents;
     std::unique_ptr<IncidentStore> m_hiddenIncidents; // the tracker's store after restart()

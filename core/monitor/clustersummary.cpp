@@ -21,7 +21,7 @@ ClusterSummary clusterSummaryOf(const ClusterMonitor &monitor, const QDateTime &
     ClusterSummary summary{.service = shown(health.service),
                            .data = shown(health.data),
                            .nextFailure = shown(health.nextFailure),
-                           .problems = problemSummaryOf(health.problems, readings)};
+                           .problems = monitor.problemSummary(readings)};
     summary.banner = bannerProblemOf(monitor, summary.problems, now);
     Verdict worst = worse(worse(summary.service, summary.data), summary.nextFailure);
     if (summary.banner) {

@@ -27,6 +27,7 @@ OpenSessions::OpenSessions(const Options &options, Core::Settings &settings, Mai
     : m_options(options), m_settings(settings), m_window(window), m_lock(lock), m_notices(notices),
       m_secrets(std::move(secrets))
 {
+    m_assessments.setMaxThreadCount(2); // for all clusters, because each thread keeps its own heap
     connect(&m_window, &MainWindow::recordingRequested, this, &OpenSessions::openRecording);
     connect(&m_window.page().incidents(), &IncidentsPage::replayRequested, this,
             &OpenSessions::openReplay);
@@ -81,6 +82,7 @@ void OpenSessions::openInBackground(const Core::ClusterProfile &profile, const Q
     OpenSession &open = m_open[profile.name];
     open.file = file;
     open.session = std::make_unique<Core::Session>(profile, m_secrets);
+    open.session->monitor().assessOn(m_assessments);
     open.source
         = std::make_unique<StoreSource>(open.session->store(), open.session->monitor(), m_clock);
     open.source->setFirstPollDone([session = open.session.get()] {
@@ -195,7 +197,11 @@ bool OpenSessions::settled() const
 {
     return m_open.size() + m_recordings.size() > 0
         && std::all_of(m_open.cbegin(), m_open.cend(),
-                       [](const auto &open) { return open.second.session->settled(); })
+                       [](const auto &open) {
+                           Core::Session &session = *open.second.session;
+                           return session.settled()
+                               && session.monitor().view().snapshot == session.store().current();
+                       })
         && std::all_of(m_recordings.cbegin(), m_recordings.cend(), [](const auto &open) {
                const ReplayState state = open.second->state();
                return state.graphsReady && state.eventsReady;

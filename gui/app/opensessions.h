@@ -13,6 +13,7 @@
 
 #include <QDialog>
 #include <QPointer>
+#include <QThreadPool>
 
 #include <map>
 #include <memory>
@@ -79,6 +80,7 @@ private:
     const Core::SharedSecrets m_secrets;
     const Core::SystemClock m_clock;
     PromptQueue m_prompts;
+    QThreadPool m_assessments; // not the global pool, where a fault could wait behind a long job
     std::map<QString, OpenSession> m_open;
     std::map<QString, std::unique_ptr<OpenRecording>> m_recordings;
     std::unique_ptr<OpenRecording> m_openingRecording; // a recording that is being opened

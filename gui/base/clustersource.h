@@ -9,6 +9,8 @@
 
 #include <QObject>
 
+#include <any>
+
 namespace Core
 {
 class ClusterMonitor;
@@ -28,8 +30,10 @@ class ClusterSource : public QObject
     Q_OBJECT
 public:
     using QObject::QObject;
-    virtual Core::SnapshotPtr snapshot() const = 0; // never null
+    // The latest one, to plan from; never null. Pages show the monitor's view, which may be older.
+    virtual Core::SnapshotPtr snapshot() const = 0;
     virtual Core::ClusterMonitor &monitor() = 0; // provides the view, events and incidents
+    virtual std::any prepared() const { return {}; } // see ClusterMonitor::prepared()
     virtual const QList<Core::IncidentRecord> &incidents() const = 0; // the latest first
     // Returns an empty result if the probe has not run yet.
     virtual Core::ProbeResult evidence(const Core::EvidenceRef &ref) const = 0;

@@ -78,8 +78,7 @@ int RowModel::rowOf(const Subject &subject) const
 void RowModel::setRows(const QList<Row> &rows)
 {
     if (std::ranges::equal(std::as_const(m_rows), rows, {}, &Row::key, &Row::key)) {
-        for (int i = 0; i < rows.size(); ++i)
-            update(i, rows[i]);
+        updateAll(rows);
         return;
     }
     removeMissing(rows);
@@ -143,6 +142,24 @@ void RowModel::moveOrInsertRow(int at, const Row &row)
         endMoveRows();
     }
     update(at, row);
+}
+
+void RowModel::updateAll(const QList<Row> &rows)
+{
+    QList<int> changed;
+    for (int i = 0; i < rows.size(); ++i) {
+        if (m_rows.at(i) != rows[i])
+            changed << i;
+    }
+    // Views sort and filter again for each signal.
+    constexpr qsizetype mostSeparateSignals = 32;
+    if (changed.size() <= mostSeparateSignals) {
+        for (const int i : std::as_const(changed))
+            update(i, rows[i]);
+        return;
+    }
+    m_rows = rows;
+    emit dataChanged(index(changed.first(), 0), index(changed.last(), columnCount() - 1));
 }
 
 void RowModel::update(int at, const Row &row)

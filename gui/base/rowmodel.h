@@ -66,6 +66,7 @@ protected:
 private:
     void removeMissing(const QList<Row> &rows);
     void moveOrInsertRow(int at, const Row &row);
+    void updateAll(const QList<Row> &rows); // the same keys, in the same order
     void update(int at, const Row &row);
 
     QList<Row> m_rows;

@@ -23,6 +23,7 @@ public:
     }
     Core::SnapshotPtr snapshot() const override { return m_store.current(); }
     Core::ClusterMonitor &monitor() override { return m_monitor; }
+    std::any prepared() const override { return m_monitor.prepared(); }
     const QList<Core::IncidentRecord> &incidents() const override
     {
         return m_monitor.incidents().records();
@@ -46,7 +47,7 @@ public:
     }
     bool awaitsFirstPoll() const override
     {
-        if (m_firstPollDone && m_firstPollDone())
+        if (m_firstPollDone && m_monitor.view().snapshot == snapshot() && m_firstPollDone())
             m_firstPollDone = nullptr; // a later reconnection is not a first poll
         return bool(m_firstPollDone);
     }

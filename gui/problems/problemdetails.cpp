@@ -59,10 +59,9 @@ ProblemQuotes collectProblemEvidence(const Core::Problem &problem, const Cluster
 QString problemListText(const Core::Problems &problems)
 {
     QStringList lines;
-    for (const Core::Problem &problem : problems)
+    for (const Core::Problem &problem : problems.mid(0, effectsListed))
         lines << u"• "_s + problemTitle(problem);
-    const int more = int(lines.size() - effectsListed);
-    lines = lines.mid(0, effectsListed);
+    const int more = int(problems.size() - effectsListed);
     if (more > 0)
         lines << ProblemDetails::tr("and %n more", nullptr, more);
     return lines.join(u'\n');

@@ -29,28 +29,13 @@ constexpr int minWidthForSideBySide = 860; // px
 
 enum ProblemFilter { OpenProblems, AcceptedProblems };
 
-Core::Problems withoutTracking(const QList<Core::TrackedProblem> &tracked)
-{
-    Core::Problems problems;
-    for (const Core::TrackedProblem &entry : tracked)
-        problems << entry.problem;
-    return problems;
-}
-
 // The usual advice would tell the user to interfere with the running action.
-void noteRunningPlan(QList<Core::TrackedProblem> &problems, const Core::ActionPlan &plan,
-                     const Core::ClusterSnapshot &snapshot)
+void noteRunningPlan(Core::Problem &problem, const Core::ActionPlan &plan)
 {
-    const Core::ExpectedEffects effects = Core::expectedEffects(plan, snapshot);
-    for (Core::TrackedProblem &tracked : problems) {
-        Core::Problem &problem = tracked.problem;
-        if (!Core::isAmongEffects(problem, effects))
-            continue;
-        problem.consequence
-            = Core::Message::tr("Action in progress: %1", {Core::MessageList{plan.title}});
-        problem.cause = problem.nextStep = {};
-        problem.remedy = Core::Remedy::None;
-    }
+    problem.consequence
+        = Core::Message::tr("Action in progress: %1", {Core::MessageList{plan.title}});
+    problem.cause = problem.nextStep = {};
+    problem.remedy = Core::Remedy::None;
 }
 
 void storeDecision(Core::IncidentStore &store, const Core::Acceptance &decision)
@@ -150,16 +135,13 @@ void ProblemsPage::refresh()
     if (!isVisible())
         return;
     const bool isChecking = m_source && m_source->awaitsFirstPoll();
-    m_problems = m_source ? m_source->monitor().problems() : QList<Core::TrackedProblem>();
-    if (const Core::ActionPlan *plan = m_source && m_runningPlan ? m_runningPlan() : nullptr)
-        noteRunningPlan(m_problems, *plan, *m_source->snapshot());
-    for (Core::TrackedProblem &tracked : m_problems)
-        insertClusterName(tracked.problem, m_cluster);
-    const Core::ProblemSummary summary = Core::problemSummaryOf(
-        withoutTracking(m_problems), m_source ? m_source->readings() : Core::Readings::Complete);
+    const Core::ProblemSummary summary = m_source
+        ? m_source->monitor().problemSummary(m_source->readings())
+        : Core::ProblemSummary();
     showCounts(summary);
     const bool showsOpen = m_filter->choice() == OpenProblems;
     m_rows = showsOpen ? summary.open : summary.accepted;
+    completeRows();
     m_list->setRows(m_rows, m_source ? m_source->now() : QDateTime());
     m_list->setVisible(!m_rows.isEmpty());
     m_empty->setVisible(m_rows.isEmpty());
@@ -170,6 +152,28 @@ void ProblemsPage::refresh()
                                     : tr("No open problems.\nChecks run automatically on the data "
                                          "that the nodes report."));
     showSelected();
+}
+
+// Only the members of the rows, because a lost node may explain a thousand other problems.
+void ProblemsPage::completeRows()
+{
+    m_problems.clear();
+    if (!m_source)
+        return;
+    const Core::ClusterMonitor &monitor = m_source->monitor();
+    const Core::ActionPlan *plan = m_runningPlan ? m_runningPlan() : nullptr;
+    const Core::ExpectedEffects effects
+        = plan ? Core::expectedEffects(*plan, *monitor.view().snapshot) : Core::ExpectedEffects();
+    for (Core::ProblemRow &row : m_rows) {
+        for (Core::Problem &member : row.members) {
+            Core::TrackedProblem tracked = monitor.withTracking(member);
+            if (plan && Core::isAmongEffects(member, effects))
+                noteRunningPlan(tracked.problem, *plan);
+            insertClusterName(tracked.problem, m_cluster);
+            member = tracked.problem;
+            m_problems << tracked;
+        }
+    }
 }
 
 void ProblemsPage::showCounts(const Core::ProblemSummary &summary)

@@ -59,6 +59,7 @@ protected:
 private:
     void connectParts();
     std::optional<Core::TrackedProblem> problemWithId(const QString &id) const;
+    void completeRows(); // adds the ages, the running action and the name of the cluster
     void showCounts(const Core::ProblemSummary &summary);
     void showSelected();
     void fix(const QString &id);
@@ -74,7 +75,7 @@ private:
     QString m_cluster;
     QPointer<ClusterSource> m_source;
     PlanLookup m_runningPlan;
-    QList<Core::TrackedProblem> m_problems;
+    QList<Core::TrackedProblem> m_problems; // the members of m_rows
     QList<Core::ProblemRow> m_rows; // those that are listed
 };
 } // namespace Gui

@@ -7,6 +7,8 @@
 
 #include <QHash>
 
+#include <utility>
+
 namespace Gui
 {
 namespace
@@ -31,14 +33,18 @@ Subject subject(const Core::Event &event)
     return event.machine.isEmpty() ? Subject() : machineSubject(event.machine);
 }
 
-Row eventRow(const TimedEvent &timed, const QDate &today)
+Cell eventTimeCell(const QDateTime &at, const QDate &today)
+{
+    const bool isToday = at.toLocalTime().date() == today;
+    return {.text = isToday ? Words::clock(at) : JournalText::when(at), .order = at};
+}
+
+Row eventRow(const TimedEvent &timed, const Cell &time)
 {
     const Core::Event &event = timed.event;
-    const bool isToday = timed.at.toLocalTime().date() == today;
     return {QString::number(timed.number),
             subject(event),
-            {{.text = isToday ? Words::clock(timed.at) : JournalText::when(timed.at),
-              .order = timed.at},
+            {time,
              {.text = Core::rendered(event.text), .tone = toneOf(event.severity), .sign = true},
              plainCell(event.machine.text())}};
 }
@@ -57,8 +63,8 @@ QStringList EventModel::headings() const
 
 void EventModel::setLog(const EventLog *log)
 {
-    m_log = log;
-    refill();
+    if (std::exchange(m_log, log) != log)
+        refill();
 }
 
 void EventModel::show(const ClusterView &, const ClusterSource &source)
@@ -80,12 +86,15 @@ void EventModel::refill()
     for (qsizetype row = 0; row < m_shown.size(); ++row)
         rowByNumber.insert(m_shown.at(row).number, row);
     QList<Row> updated;
+    Cell time; // the events of one snapshot share it
     for (const TimedEvent &timed : events) {
         const qsizetype row = rowByNumber.value(timed.number, -1);
         // Another cluster's log uses the same numbers.
         const bool rendered
             = row >= 0 && m_shown.at(row).at == timed.at && m_shown.at(row).event == timed.event;
-        updated << (rendered ? rows()[row] : eventRow(timed, m_today));
+        if (!rendered && time.order != timed.at)
+            time = eventTimeCell(timed.at, m_today);
+        updated << (rendered ? rows()[row] : eventRow(timed, time));
     }
     m_shown = events;
     setRows(updated);

@@ -106,14 +106,14 @@ QHash<int, Cell> replicaCells(const Core::ClusterSnapshot &snapshot)
 }
 
 // The same as the guest's cell on the Failover page.
-QHash<int, Cell> failoverCells(const ClusterView &view, const ClusterSource &source)
+QHash<int, Cell> failoverCells(const ClusterView &view, const Core::AgeOf &age)
 {
     QHash<int, Cell> cells;
     for (const Core::Prediction &prediction : view.health.failures) {
         if (!prediction.shared.isEmpty() || !includes(prediction, Core::FailureKind::Hang))
             continue;
         Scenario scenario{prediction, guestImpacts(prediction, view)};
-        markStaleEvidence(scenario, factAgeLookup(source));
+        markStaleEvidence(scenario, age);
         for (qsizetype index = 0; index < prediction.guests.size(); ++index) {
             const Core::GuestFate &guest = prediction.guests[index];
             const Tone tone = impactTone(scenario.impact(index));
@@ -136,6 +136,47 @@ Cell backupCell(const Core::GuestBackup &backup, const QDateTime &now)
             .tone = failed ? Tone::Warning : Tone::Neutral,
             .sign = failed,
             .order = backup.succeeded.isValid() ? -backup.succeeded.toSecsSinceEpoch() : 0LL};
+}
+
+QList<Row> guestRowsOf(const ClusterView &view, const Core::AgeOf &age, const QDateTime &now)
+{
+    const Core::ClusterSnapshot &snapshot = *view.snapshot;
+    const QDate today = now.toLocalTime().date();
+    const Core::SubjectStates states(view);
+    const auto failures = Core::guestFailuresOf(view.guests, snapshot, now);
+    const auto backups = Core::guestBackupsOf(snapshot);
+    const QHash<int, Cell> replicas = replicaCells(snapshot);
+    const QHash<int, Cell> failovers = failoverCells(view, age);
+    QList<Row> rows;
+    for (const Core::GuestView &guest : view.guests + Core::templatesOf(snapshot)) {
+        const LoadCells load = loadCells(guest, snapshot);
+        rows << Row{
+            QString::number(guest.id),
+            guestSubject(guest.id),
+            {{Core::shortGuestName(guest.id, guest.name), Tone::Neutral, false, true, guest.id},
+             plainCell(guest.name.text()),
+             guestStateCell(guest, failures, states),
+             load.cpu,
+             load.memory,
+             load.uptime,
+             plainCell(view.homes.value(guest.id, {guest.home, {}, {}}).node.text()),
+             plainCell(guest.isTemplate ? QString() : haText(guest)),
+             haSinceCell(guest, today),
+             memoryCell(guest.memory.value_or(Core::Bytes())),
+             plainCell(guestTypeText(guest)),
+             backupCell(backups.value(guest.id), now),
+             replicas.value(guest.id),
+             failovers.value(guest.id)}};
+    }
+    for (const Core::OtherResource &other : Core::otherResources(snapshot)) {
+        const InspectorFacts facts = otherResourceFacts(other);
+        QList<Cell> cells(GuestModel::Failover + 1);
+        cells[GuestModel::Id] = {other.name, Tone::Neutral, false, true, other.number};
+        cells[GuestModel::Name] = plainCell(facts.note);
+        cells[GuestModel::State] = {facts.badge, facts.tone, true, false, {}};
+        rows << Row{QString::number(other.number), guestSubject(other.number), cells};
+    }
+    return rows;
 }
 } // namespace
 
@@ -172,6 +213,11 @@ QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int ro
     return RowModel::headerData(section, orientation, role);
 }
 
+std::any GuestModel::prepare(const ClusterView &view, const Core::AgeOf &age, const QDateTime &now)
+{
+    return guestRowsOf(view, age, now);
+}
+
 void GuestModel::show(const ClusterView &view, const ClusterSource &source)
 {
     const Core::ClusterSnapshot &snapshot = *view.snapshot;
@@ -181,42 +227,8 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
     if (!reportsGuestLoad(snapshot))
         unused << Cpu << MemoryUse << Uptime;
     setUnusedColumns(unused);
-    const QDateTime now = source.now();
-    const QDate today = now.toLocalTime().date();
-    const Core::SubjectStates states(view);
-    const auto failures = Core::guestFailuresOf(view.guests, snapshot, now);
-    const auto backups = Core::guestBackupsOf(snapshot);
-    const QHash<int, Cell> replicas = replicaCells(snapshot);
-    const QHash<int, Cell> failovers = failoverCells(view, source);
-    QList<Row> rows;
-    for (const Core::GuestView &guest : view.guests + Core::templatesOf(snapshot)) {
-        const LoadCells load = loadCells(guest, snapshot);
-        rows << Row{
-            QString::number(guest.id),
-            guestSubject(guest.id),
-            {{Core::shortGuestName(guest.id, guest.name), Tone::Neutral, false, true, guest.id},
-             plainCell(guest.name.text()),
-             guestStateCell(guest, failures, states),
-             load.cpu,
-             load.memory,
-             load.uptime,
-             plainCell(view.homes.value(guest.id, {guest.home, {}, {}}).node.text()),
-             plainCell(guest.isTemplate ? QString() : haText(guest)),
-             haSinceCell(guest, today),
-             memoryCell(guest.memory.value_or(Core::Bytes())),
-             plainCell(guestTypeText(guest)),
-             backupCell(backups.value(guest.id), now),
-             replicas.value(guest.id),
-             failovers.value(guest.id)}};
-    }
-    for (const Core::OtherResource &other : Core::otherResources(snapshot)) {
-        const InspectorFacts facts = otherResourceFacts(other);
-        QList<Cell> cells(columnCount());
-        cells[Id] = {other.name, Tone::Neutral, false, true, other.number};
-        cells[Name] = plainCell(facts.note);
-        cells[State] = {facts.badge, facts.tone, true, false, {}};
-        rows << Row{QString::number(other.number), guestSubject(other.number), cells};
-    }
-    setRows(rows);
+    const std::any prepared = source.prepared();
+    const auto *rows = std::any_cast<QList<Row>>(&prepared);
+    setRows(rows ? *rows : guestRowsOf(view, factAgeLookup(source), source.now()));
 }
 } // namespace Gui

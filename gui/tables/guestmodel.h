@@ -4,6 +4,8 @@
 
 #include "gui/base/rowmodel.h"
 
+#include <any>
+
 namespace Gui
 {
 // One row per guest, then one per template, Pacemaker group, clone and fence device.
@@ -29,6 +31,8 @@ public:
     };
 
     using RowModel::RowModel;
+    // Builds the rows that show() then takes from the source. Any thread.
+    static std::any prepare(const ClusterView &view, const Core::AgeOf &age, const QDateTime &now);
     void show(const ClusterView &view, const ClusterSource &source) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     QList<int> secondaryColumns() const override

@@ -24,6 +24,7 @@
 #include "gui/setup/setuppage.h"
 #include "gui/tables/comparisontable.h"
 #include "gui/tables/eventmodel.h"
+#include "gui/tables/guestmodel.h"
 #include "gui/tables/hapage.h"
 #include "gui/tables/taskspage.h"
 #include "gui/timeline/replaybar.h"
@@ -143,8 +144,10 @@ bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
         placeInspector();
     const auto *table = qobject_cast<TablePanel *>(watched);
     if (const auto *cluster
-        = table && event->type() == QEvent::Show ? m_clusters.current() : nullptr)
+        = table && event->type() == QEvent::Show ? m_clusters.current() : nullptr) {
+        prepareGuestRowsIfShown();
         table->rows().show(cluster->view, *cluster->source);
+    }
     return QWidget::eventFilter(watched, event);
 }
 
@@ -176,7 +179,11 @@ void ClusterPage::addTable(const Panel &panel)
 
 void ClusterPage::connectParts()
 {
-    connect(&m_second, &QTimer::timeout, this, &ClusterPage::refreshAges);
+    connect(&m_second, &QTimer::timeout, this, [this] {
+        if (const OpenCluster *cluster = m_clusters.current())
+            cluster->monitor.refreshAges();
+    });
+    connect(&m_clusters, &OpenClusters::agesRefreshed, this, &ClusterPage::refreshAges);
     connect(&m_awaitRelease, &QTimer::timeout, this, &ClusterPage::placeInspector);
     connect(m_pages, &PageStack::currentChanged, this, [this] {
         if (m_pages->current() == PageStack::overviewId)
@@ -238,6 +245,7 @@ void ClusterPage::refresh()
     showVerdicts();
     m_topology.show(cluster->view, *cluster->source);
     showNodes();
+    prepareGuestRowsIfShown();
     for (const TablePanel *table : std::as_const(m_tables)) {
         if (table->isVisible()) // the others are filled when they are shown
             table->rows().show(cluster->view, *cluster->source);
@@ -252,6 +260,12 @@ void ClusterPage::refresh()
     refreshFailover();
     if (ConfPanel *panel = m_configurations->panel(cluster->name))
         panel->show(cluster->view);
+}
+
+void ClusterPage::prepareGuestRowsIfShown()
+{
+    const bool isShown = m_tables[QStringLiteral("guests")]->isVisible();
+    m_clusters.current()->monitor.setPreparation(isShown ? &GuestModel::prepare : nullptr);
 }
 
 // The cards of the topology have the load, which takes two readings.
@@ -307,7 +321,7 @@ void ClusterPage::refreshAges()
     OpenCluster *cluster = m_clusters.current();
     if (!cluster)
         return;
-    cluster->monitor.refreshAges();
+    prepareGuestRowsIfShown();
     showVerdicts();
     m_topology.show(cluster->view, *cluster->source);
     showNodes();
@@ -415,6 +429,8 @@ void ClusterPage::refreshFailover()
 
 void ClusterPage::retranslate()
 {
+    if (const OpenCluster *cluster = m_clusters.current())
+        cluster->monitor.setPreparation(nullptr); // discards the rows in the other language
     updatePageTitles();
     updateTableNames();
     m_topology.retranslate();

@@ -91,6 +91,7 @@ private:
     void showBanner(std::optional<Core::TrackedProblem> leading, bool isBeingSetUp);
     void connectJobs();
     void showNodes();
+    void prepareGuestRowsIfShown();
 
     void refreshAges();
     void connectIncidents();

@@ -34,7 +34,14 @@ void OpenClusters::add(const QString &name, ClusterSource &source)
     connect(&source.monitor(), &Core::ClusterMonitor::changed, this,
             [this, name] { emit changed(name); });
     connect(&source.monitor().incidents(), &Core::IncidentStore::changed, this,
-            [this, name] { emit changed(name); });
+            [this, name, &monitor = source.monitor()] {
+                if (!monitor.isChanging())
+                    emit changed(name);
+            });
+    connect(&source.monitor(), &Core::ClusterMonitor::agesRefreshed, this, [this, name] {
+        if (name == m_current)
+            emit agesRefreshed();
+    });
     emit changed(name);
     emit listChanged();
 }
@@ -49,6 +56,13 @@ void OpenClusters::remove(const QString &name)
     std::erase_if(m_clusters,
                   [cluster](const auto &candidate) { return candidate.get() == cluster; });
     emit listChanged();
+}
+
+void OpenClusters::setCurrent(const QString &name)
+{
+    if (const OpenCluster *left = current(); left && name != m_current)
+        left->monitor.setPreparation(nullptr); // no page shows it any longer
+    m_current = find(name) ? name : QString();
 }
 
 OpenCluster *OpenClusters::find(const QString &name) const

@@ -48,7 +48,7 @@ public:
     QString worstVerdictText(const QString &name) const; // the reason for it; empty if healthy
 
     // Sets the displayed cluster. A name that is not open selects none.
-    void setCurrent(const QString &name) { m_current = find(name) ? name : QString(); }
+    void setCurrent(const QString &name);
     const QString &currentName() const { return m_current; }
     OpenCluster *current() const { return find(m_current); } // null if there is none
     // Sets the cluster that the exercises run on. The name may be empty.
@@ -64,6 +64,7 @@ public:
 signals:
     void listChanged();
     void changed(const QString &name); // not emitted if only counters changed
+    void agesRefreshed(); // those of the current cluster
 
 private:
     std::vector<std::unique_ptr<OpenCluster>> m_clusters;

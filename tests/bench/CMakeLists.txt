@@ -63,9 +63,9 @@ if(BUILD_GUI)
     target_link_libraries(bench_window PRIVATE binome_gui binome_translations Qt6::Test)
     add_dependencies(bench_window binome binome-lab)
 
-    add_executable(bench_nodeloss nodeloss.cpp ../gui/samplecluster.cpp)
-    target_include_directories(bench_nodeloss PRIVATE ${CMAKE_SOURCE_DIR})
-    target_link_libraries(bench_nodeloss PRIVATE binome_gui binome_translations Qt6::Test)
+    add_executable(bench_blocks blocks.cpp largeclusters.cpp)
+    target_include_directories(bench_blocks PRIVATE ${CMAKE_SOURCE_DIR})
+    target_link_libraries(bench_blocks PRIVATE binome_gui binome_translations Qt6::Test)
 
     add_executable(bench_frames frames.cpp ../gui/samplecluster.cpp)
     target_include_directories(bench_frames PRIVATE ${CMAKE_SOURCE_DIR})

@@ -50,7 +50,7 @@ run()
 }
 
 run binome_bench readers_and_snapshot
-for bench in bench_history bench_incidents bench_ssh_latency bench_ipmi_latency bench_redfish_latency bench_collect bench_actions bench_forecast bench_replay bench_window bench_nodeloss bench_frames bench_curves bench_confediting; do
+for bench in bench_history bench_incidents bench_ssh_latency bench_ipmi_latency bench_redfish_latency bench_collect bench_actions bench_forecast bench_replay bench_window bench_blocks bench_frames bench_curves bench_confediting; do
     run "$bench" "$build/bin/$bench"
 done
 run bench_recordings "$build/bin/bench_recordings" "$(dirname "$0")/../../resources/training/failover.binrec"

@@ -193,8 +193,13 @@ const ProblemRow *ProblemSummary::openRowOf(const QString &memberId) const
 
 ProblemSummary problemSummaryOf(const Problems &problems, Readings readings)
 {
+    return summaryOfRows(problemRowsOf(problems), readings);
+}
+
+ProblemSummary summaryOfRows(const QList<ProblemRow> &rows, Readings readings)
+{
     ProblemSummary summary;
-    for (const ProblemRow &row : problemRowsOf(problems)) {
+    for (const ProblemRow &row : rows) {
         const Problem lead = row.lead();
         if (lead.acceptance) {
             summary.accepted << row;

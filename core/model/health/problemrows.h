@@ -38,4 +38,5 @@ struct ProblemSummary {
 };
 
 ProblemSummary problemSummaryOf(const Problems &problems, Readings readings = Readings::Complete);
+ProblemSummary summaryOfRows(const QList<ProblemRow> &rows, Readings readings);
 } // namespace Core

@@ -23,11 +23,10 @@ Message predictedLossText(const Prediction &loss)
 }
 } // namespace
 
-std::optional<Event> Outlook::record(const ClusterSnapshot &snapshot)
+std::optional<Event> Outlook::record(const QList<Prediction> &failures)
 {
     // The age of the evidence is ignored, because it changes without any event.
     const AgeOf fresh = [](const EvidenceRef &) { return std::chrono::milliseconds(0); };
-    const QList<Prediction> failures = predictSingleFailures(snapshot, replicationOf(snapshot));
     const Verdict verdict = failoverVerdict(failures, fresh);
     if (verdict.state == VerdictState::Unknown || verdict.state == m_lastKnownState)
         return std::nullopt;

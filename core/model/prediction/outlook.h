@@ -7,12 +7,12 @@
 namespace Core
 {
 // Reports when the cluster loses or regains its ability to fail over, which no other event reveals.
-// Pass snapshots in chronological order. The initial state and temporarily unknown states produce
-// no event.
+// Pass the predictions of single failures in chronological order. The initial state and temporarily
+// unknown states produce no event.
 class Outlook
 {
 public:
-    std::optional<Event> record(const ClusterSnapshot &snapshot);
+    std::optional<Event> record(const QList<Prediction> &failures);
 
 private:
     VerdictState m_lastKnownState = VerdictState::Unknown; // the last known state

@@ -17,20 +17,23 @@ private slots:
     void losingAndRegainingFailoverAreEvents()
     {
         Outlook outlook;
-        QVERIFY(!outlook.record(ClusterSnapshot()));
-        QVERIFY(!outlook.record(proven())); // the initial state
+        const auto record = [&outlook](const ClusterSnapshot &snapshot) {
+            return outlook.record(healthOf(snapshot).failures);
+        };
+        QVERIFY(!record(ClusterSnapshot()));
+        QVERIFY(!record(proven())); // the initial state
         ClusterSnapshot s = proven();
         s.machines[NodeName(u"quorum"_s)].contact.state = ContactState::Silent;
-        QVERIFY(!outlook.record(s)); // still unknown
+        QVERIFY(!record(s)); // still unknown
         loseThirdVote(s);
-        const auto lost = outlook.record(s);
+        const auto lost = record(s);
         QVERIFY(lost);
         QCOMPARE(lost->severity, VerdictState::Warning);
         QCOMPARE(
             rendered(lost->text, QLocale::c()),
             u"if node1 fails now, 100, 101 and 102 would stay down, because node2 loses quorum (votes left: 1, needed: 2)"_s);
-        QVERIFY(!outlook.record(s));
-        const auto back = outlook.record(proven());
+        QVERIFY(!record(s));
+        const auto back = record(proven());
         QVERIFY(back);
         QCOMPARE(back->severity, VerdictState::Ok);
     }
