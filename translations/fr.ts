@@ -29469,6 +29469,61 @@ Lancez la lecture ou déplacez le curseur.</translation>
     </message>
 </context>
 <context>
+    <name>Gui::JobOutline</name>
+    <message>
+        <source>Update both nodes</source>
+        <translation>Mettre à jour les deux nœuds</translation>
+    </message>
+    <message>
+        <source>Repair of %1</source>
+        <translation>Réparation de %1</translation>
+    </message>
+    <message>
+        <source>Disk replacement</source>
+        <translation>Remplacement de disque</translation>
+    </message>
+    <message>
+        <source>Restore redundancy</source>
+        <translation>Rétablir la redondance</translation>
+    </message>
+    <message>
+        <source>Done in %1</source>
+        <translation>Terminé en %1</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>Non exécuté</translation>
+    </message>
+    <message>
+        <source>Cluster %1</source>
+        <translation>Cluster %1</translation>
+    </message>
+    <message>
+        <source>Stages of the job</source>
+        <translation>Phases de l’opération</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Terminé</translation>
+    </message>
+    <message>
+        <source>Needs your confirmation</source>
+        <translation>Attend votre confirmation</translation>
+    </message>
+    <message>
+        <source>Later, with its own confirmation</source>
+        <translation>Plus tard, avec sa propre confirmation</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Pas encore commencé</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>En cours</translation>
+    </message>
+</context>
+<context>
     <name>Gui::JournalModel</name>
     <message>
         <source>Action</source>
@@ -34508,61 +34563,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>suspended</source>
         <translation>suspendu</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::JobOutline</name>
-    <message>
-        <source>Update both nodes</source>
-        <translation>Mettre à jour les deux nœuds</translation>
-    </message>
-    <message>
-        <source>Repair of %1</source>
-        <translation>Réparation de %1</translation>
-    </message>
-    <message>
-        <source>Disk replacement</source>
-        <translation>Remplacement de disque</translation>
-    </message>
-    <message>
-        <source>Restore redundancy</source>
-        <translation>Rétablir la redondance</translation>
-    </message>
-    <message>
-        <source>Done in %1</source>
-        <translation>Terminé en %1</translation>
-    </message>
-    <message>
-        <source>Not run</source>
-        <translation>Non exécuté</translation>
-    </message>
-    <message>
-        <source>Cluster %1</source>
-        <translation>Cluster %1</translation>
-    </message>
-    <message>
-        <source>Stages of the job</source>
-        <translation>Phases de l’opération</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Terminé</translation>
-    </message>
-    <message>
-        <source>Needs your confirmation</source>
-        <translation>Attend votre confirmation</translation>
-    </message>
-    <message>
-        <source>Later, with its own confirmation</source>
-        <translation>Plus tard, avec sa propre confirmation</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Pas encore commencé</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>En cours</translation>
     </message>
 </context>
 <context>

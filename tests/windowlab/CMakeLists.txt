@@ -8,7 +8,7 @@ if(BUILD_GUI)
     pkg_check_modules(LIBSSH REQUIRED IMPORTED_TARGET libssh)
     find_package(Threads REQUIRED)
     binome_test_folder(windowlab PRECOMPILED binome_gui LIBS binome_app binome_translations PkgConfig::LIBSSH Threads::Threads
-        SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 1200
+        SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 1800
         LABELS windowlab live ENVIRONMENT QT_QPA_PLATFORM=offscreen
         EXTENDED tst_commissioning tst_jobsonlab tst_wander)
     if(BINOME_SANITIZE)

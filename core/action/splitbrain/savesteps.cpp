@@ -40,7 +40,7 @@ Command diskSizeCommand(const QString &device)
 
 Step findDiskStep(const Repair &repair, const SplitVolume &disk, const SharedProgress &progress)
 {
-    const NodeName node = repair.victimNode();
+    const NodeName &node = repair.victimNode();
     const auto find = [=](Shell &shell) -> Expected<void> {
         const Expected<QString> device
             = backingDevice(shell, repair.pair.local, repair.resource(), minorOf(disk));
@@ -170,7 +170,7 @@ Step recordWriteCounterStep(const Repair &repair, const SharedProgress &progress
 // A Secondary cannot be opened, but nothing writes to its backing disk while it is StandAlone.
 Step copyStep(const Repair &repair, const SplitVolume &volume, const SharedProgress &progress)
 {
-    const NodeName node = repair.victimNode();
+    const NodeName &node = repair.victimNode();
     const QString path = volume.path();
     const CopyJob planned{{node, devicePath(repair.victim.whole ? u"DISK"_s : path), volume.size},
                           copyFileOf(*repair.record, path)};
