@@ -83,8 +83,10 @@ std::optional<Problem> urgentProblem(const Problems &problems)
 
 const Problem &rootCauseOf(const Problem &problem, const Problems &problems)
 {
-    const Problem *cause
-        = problem.explainedBy.isEmpty() ? nullptr : findProblem(problems, problem.explainedBy);
-    return cause ? rootCauseOf(*cause, problems) : problem;
+    const Problem *root = &problem;
+    while (const Problem *cause
+           = root->explainedBy.isEmpty() ? nullptr : findProblem(problems, root->explainedBy))
+        root = cause;
+    return *root;
 }
 } // namespace Core

@@ -72,7 +72,8 @@ const SharedCause *sharedCauseOf(const Problem &problem, ClusterGaps lacks)
     if (lacks.quorumServer
         && (isVoteWarning(problem) || problem.unmet.contains(RequirementKind::Quorum)))
         return &noQuorumServer;
-    return firstOf(sharedCauses, [id = problem.id()](const SharedCause &cause) {
+    const QString id = problem.id();
+    return firstOf(sharedCauses, [&id](const SharedCause &cause) {
         return std::ranges::any_of(cause.idStarts.split(u' '),
                                    [&id](QStringView start) { return id.startsWith(start); });
     });
