@@ -193,7 +193,6 @@ private slots:
     {
         const auto nextOf = [](const Pair &pair) {
             const ClusterSnapshot now = pair.monitored.snapshot();
-            const SetupState state = pair;
             JobCourse course({VerbKind::RestoreNode, pve1});
             ClusterSnapshot replaced = now;
             replaced.machines[pve1].contact.state = ContactState::Refused;
@@ -201,7 +200,7 @@ private slots:
             const SetupState wiped = WipedPair().withPool();
             course.next({replaced, &wiped});
             course.noteEnd(OutcomeKind::Cancelled);
-            const NextPlan next = course.next({now, &state});
+            const NextPlan next = course.next({now, &pair});
             if (next.needsInput)
                 return u"input"_s;
             return next.planner ? logText(next.planner(now).title) : QString();
