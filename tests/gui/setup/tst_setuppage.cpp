@@ -1,14 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/expectedeffects.h"
 #include "core/setup/setuphistory.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actionsheet.h"
 #include "gui/actions/actionsteps.h"
+#include "gui/base/actionnotice.h"
 #include "gui/setup/candidatebox.h"
 #include "gui/setup/setupform.h"
 #include "gui/setup/setuppage.h"
 #include "gui/setup/setupstatus.h"
+#include "gui/window/bannerjob.h"
+#include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
+#include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/setupsample.h"
 #include "tests/testmain.h"
@@ -350,9 +355,4 @@ private slots:
 };
 
 BINOME_TEST(TstSetupPage)
-#include "core/action/verbs/expectedeffects.h"
-#include "gui/base/actionnotice.h"
-#include "gui/window/bannerjob.h"
-#include "gui/window/healthbanner.h"
-#include "tests/gui/fakeaction.h"
 #include "tst_setuppage.moc"

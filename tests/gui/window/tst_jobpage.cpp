@@ -6,6 +6,8 @@
 #include "gui/actions/tasklist.h"
 #include "gui/base/actionnotice.h"
 #include "gui/inspector/cardfacts.h"
+#include "gui/inspector/topologylinks.h"
+#include "gui/topology/topologypanel.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/fakeaction.h"
@@ -216,5 +218,4 @@ private slots:
 };
 
 BINOME_TEST(TstJobPage)
-#include "gui/inspector/topologylinks.h"
 #include "tst_jobpage.moc"

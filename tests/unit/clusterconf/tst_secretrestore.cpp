@@ -49,7 +49,8 @@ private slots:
     void aTypedPasswordIsKept()
     {
         const QByteArray shown = redactedConf(cman).text.replace("'***'", "'***new'");
-        QCOMPARE(restoreSecrets(shown, {cman}).text, QByteArray(cman).replace("a \"b\" c", "***new"));
+        QCOMPARE(restoreSecrets(shown, {cman}).text,
+                 QByteArray(cman).replace("a \"b\" c", "***new"));
     }
 
     void aRemovedElementDoesNotPassOnItsPassword()
