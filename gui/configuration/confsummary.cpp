@@ -85,13 +85,13 @@ void ConfSummary::fill()
     m_count->setText(changes > 0 ? tr("%n change(s)", nullptr, changes) : QString());
     const int errors = m_review.errors + m_rejected;
     QStringList counts;
-    if (errors > 0)
+    if (errors > 0 || m_review.warnings == 0)
         counts << tr("%n error(s)", nullptr, errors);
     if (m_review.warnings > 0)
         counts << tr("%n warning(s)", nullptr, m_review.warnings);
     m_issues->setText(counts.join(u", "_s));
     m_issues->setIcon(toneIcon(m_theme.colors(), errors > 0 ? Tone::Bad : Tone::Warning));
-    m_issues->setVisible(!counts.isEmpty());
+    m_issues->setVisible(errors + m_review.warnings > 0);
 }
 
 void ConfSummary::fillChanges()
