@@ -113,7 +113,7 @@ public:
         QPointF from;
         for (const Gui::CardFacts &card : topology.scene().cards()) {
             const Gui::NodeItem *item = topology.scene().nodeItem(card.name);
-            for (qreal y = 0; y < item->boundingRect().height() && from.isNull(); ++y) {
+            for (int y = 0; y < item->boundingRect().height() && from.isNull(); ++y) {
                 if (item->subjectAt(QPointF(40, y)) == Gui::guestSubject(vmid))
                     from = item->mapToScene(QPointF(40, y + Gui::Grid::chipHeight / 2));
             }
