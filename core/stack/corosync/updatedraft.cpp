@@ -89,8 +89,10 @@ ActionPlan withRebalancing(const UpdateDraft &draft)
         return withUpdateSteps(draft);
     const auto complete = [draft, simulation](const Expected<CommandOutput> &output) {
         UpdateDraft next = draft;
-        if (output && output->exitCode == 0)
-            acceptRebalancing(next, simulation->placementIn(output->out));
+        const std::optional<QMap<int, NodeName>> placement
+            = output && output->exitCode == 0 ? simulation->placementIn(output->out) : std::nullopt;
+        if (placement)
+            acceptRebalancing(next, *placement);
         else
             block(next.plan, "update.simulation",
                   Message::tr("The outage cannot be predicted, because the simulation failed"));

@@ -10,7 +10,8 @@ namespace Core
 // Predicts where the HA manager itself places each guest after both nodes were drained in turn.
 struct PlacementSimulation {
     Command (*command)(const NodeName &first, const NodeName &second);
-    QMap<int, NodeName> (*placementIn)(const QByteArray &output);
+    // Returns nothing if the output cannot be read.
+    std::optional<QMap<int, NodeName>> (*placementIn)(const QByteArray &output);
 };
 
 // The parts of a rolling update that depend on the cluster type.

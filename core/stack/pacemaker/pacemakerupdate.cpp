@@ -50,12 +50,12 @@ Command simulateStandbysCommand(const NodeName &first, const NodeName &second)
         {endStandby(second)});
 }
 
-QMap<int, NodeName> placementAfterStandbys(const QByteArray &output)
+std::optional<QMap<int, NodeName>> placementAfterStandbys(const QByteArray &output)
 {
-    QMap<int, NodeName> placement;
     const Expected<PacemakerTrial> trial = parsePacemakerTrial(output);
     if (!trial || !trial->followUp)
-        return placement;
+        return std::nullopt;
+    QMap<int, NodeName> placement;
     for (const PacemakerResource &guest : guestResources(trial->followUp->initialPlacements())) {
         if (guest.nodes.size() == 1)
             placement.insert(idFromGuestName(guest.id), guest.nodes.first());

@@ -61,7 +61,7 @@ QByteArray drainTrial(const QByteArray &from, const QByteArray &to)
 }
 
 // Answers the surveys of both nodes, the trials of both drains, and the trial of the whole update.
-ActionPlan updateWithSimulationExit(int exitCode)
+ActionPlan updateWithSimulation(int exitCode, const QByteArray &trial)
 {
     const QByteArray survey = "running 6.1.0\nboot 6.1.0\nmanager apt-get\n"
                               "Inst vim [9.0] (9.1 Debian:12 [amd64])\nend\n";
@@ -72,7 +72,7 @@ ActionPlan updateWithSimulationExit(int exitCode)
     };
     for (const QByteArray &output : {survey, survey, drainTrial("1", "2"), drainTrial("2", "1")})
         answer(0, output);
-    answer(exitCode, exitCode == 0 ? PacemakerPair::captured(u"move-nfs.trial"_s) : QByteArray());
+    answer(exitCode, trial);
     return plan;
 }
 } // namespace
@@ -98,8 +98,14 @@ private slots:
         });
         BlockerRows(Outputs(), {VerbKind::DrillPowerLoss, n2})
             .add("drill.standby", "the node is in standby", standbyOfN2);
-        addBlockerRow("update.simulation", "crm_simulate fails", updateWithSimulationExit(0),
-                      updateWithSimulationExit(1));
+        const QByteArray trial = PacemakerPair::captured(u"move-nfs.trial"_s);
+        const ActionPlan update = updateWithSimulation(0, trial);
+        addBlockerRow("update.simulation", "crm_simulate fails", update,
+                      updateWithSimulation(1, {}));
+        addBlockerRow("update.simulation", "its output is cut short", update,
+                      updateWithSimulation(0, trial.first(trial.size() / 2)));
+        addBlockerRow("update.simulation", "its last state is missing", update,
+                      updateWithSimulation(0, trial.first(trial.indexOf("== follow-up"))));
     }
     void actionsOnNodes() { verifyBlockerRow(); }
 
