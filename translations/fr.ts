@@ -7115,6 +7115,7 @@
     </message>
     <message>
         <source>%1 is unreachable and keeps its current rate. The sync target determines the effective rate</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 est injoignable et conserve son débit actuel. Le débit effectif dépend du nœud cible</translation>
     </message>
     <message>
@@ -7280,6 +7281,7 @@
     </message>
     <message>
         <source>A node is unreachable. The resync continues unmonitored</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Un nœud est injoignable. La resynchronisation se poursuit sans suivi</translation>
     </message>
     <message>
@@ -24915,6 +24917,14 @@
         <source>No server</source>
         <translation>Aucun</translation>
     </message>
+    <message>
+        <source>The DRBD state of %1 is unknown, so it keeps its current rate. The sync target determines the effective rate</source>
+        <translation>L’état DRBD de %1 est inconnu, donc ce nœud conserve son débit actuel. Le débit effectif dépend du nœud cible</translation>
+    </message>
+    <message>
+        <source>The DRBD state of a node is unknown. The resync continues unmonitored</source>
+        <translation>L’état DRBD d’un nœud est inconnu. La resynchronisation se poursuit sans suivi</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -26569,6 +26579,17 @@ Cliquez pour vous connecter</translation>
     </message>
 </context>
 <context>
+    <name>Gui::ConfForm</name>
+    <message>
+        <source>Form</source>
+        <translation>Formulaire</translation>
+    </message>
+    <message>
+        <source>Open the text</source>
+        <translation>Ouvrir le texte</translation>
+    </message>
+</context>
+<context>
     <name>Gui::ConfHistoryPage</name>
     <message>
         <source>committed</source>
@@ -26957,6 +26978,62 @@ Cliquez pour vous connecter</translation>
     <message>
         <source>Remove a link or change its addresses…</source>
         <translation>Retirer un lien ou changer ses adresses…</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ConfSummary</name>
+    <message>
+        <source>Show the diff</source>
+        <translation>Afficher les différences</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Abandonner</translation>
+    </message>
+    <message>
+        <source>Activate…</source>
+        <translation>Activer…</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Modifications</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>Version %1 → %2</source>
+        <translation>Version %1 → %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n modification</numerusform>
+            <numerusform>%n modifications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n error(s)</source>
+        <translation>
+            <numerusform>%n erreur</numerusform>
+            <numerusform>%n erreurs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s)</source>
+        <translation>
+            <numerusform>%n avertissement</numerusform>
+            <numerusform>%n avertissements</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The diff shows the other changes.</source>
+        <translation>Les différences montrent les autres modifications.</translation>
+    </message>
+    <message>
+        <source>Each setting that you change appears here, with its effect.</source>
+        <translation>Chaque paramètre modifié apparaît ici, avec son effet.</translation>
     </message>
 </context>
 <context>
@@ -28195,6 +28272,36 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Sequence of events</source>
         <translation>Déroulement</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FormEditors</name>
+    <message>
+        <source>Hidden; type to replace</source>
+        <translation>Masqué&#xa0;; saisir pour remplacer</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Non défini</translation>
+    </message>
+    <message>
+        <source>auto</source>
+        <translation>auto</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1, in seconds</source>
+        <translation>%1, en secondes</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::FormIssueList</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -34563,103 +34670,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>suspended</source>
         <translation>suspendu</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::ConfForm</name>
-    <message>
-        <source>Form</source>
-        <translation>Formulaire</translation>
-    </message>
-    <message>
-        <source>Open the text</source>
-        <translation>Ouvrir le texte</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::ConfSummary</name>
-    <message>
-        <source>Show the diff</source>
-        <translation>Afficher les différences</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>Abandonner</translation>
-    </message>
-    <message>
-        <source>Activate…</source>
-        <translation>Activer…</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Modifications</translation>
-    </message>
-    <message>
-        <source>Version %1</source>
-        <translation>Version %1</translation>
-    </message>
-    <message>
-        <source>Version %1 → %2</source>
-        <translation>Version %1 → %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s)</source>
-        <translation>
-            <numerusform>%n modification</numerusform>
-            <numerusform>%n modifications</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n error(s)</source>
-        <translation>
-            <numerusform>%n erreur</numerusform>
-            <numerusform>%n erreurs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warning(s)</source>
-        <translation>
-            <numerusform>%n avertissement</numerusform>
-            <numerusform>%n avertissements</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The diff shows the other changes.</source>
-        <translation>Les différences montrent les autres modifications.</translation>
-    </message>
-    <message>
-        <source>Each setting that you change appears here, with its effect.</source>
-        <translation>Chaque paramètre modifié apparaît ici, avec son effet.</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::FormEditors</name>
-    <message>
-        <source>Hidden; type to replace</source>
-        <translation>Masqué&#xa0;; saisir pour remplacer</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>Non défini</translation>
-    </message>
-    <message>
-        <source>auto</source>
-        <translation>auto</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>%1, in seconds</source>
-        <translation>%1, en secondes</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::FormIssueList</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1&#xa0;: %2</translation>
     </message>
 </context>
 </TS>

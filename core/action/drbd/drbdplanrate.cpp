@@ -163,8 +163,8 @@ void planSetRate(DrbdDraft &draft)
             planRateOnSide(draft, *side, risky);
         else
             draft.warn("drbd.oneside",
-                       Message::tr("%1 is unreachable and keeps its current rate. The sync target "
-                                   "determines the effective rate",
+                       Message::tr("The DRBD state of %1 is unknown, so it keeps its current rate. "
+                                   "The sync target determines the effective rate",
                                    {side->node.text()}));
     }
 }

@@ -51,7 +51,8 @@ void reportSync(Shell &shell, const Sides &sides)
              std::nullopt});
     else
         shell.reportProgress(
-            {Message::tr("A node is unreachable. The resync continues unmonitored"), std::nullopt});
+            {Message::tr("The DRBD state of a node is unknown. The resync continues unmonitored"),
+             std::nullopt});
 }
 
 Condition fullySyncedCondition(const NodeName &node, const ResourceName &resource)
