@@ -60,7 +60,8 @@ private:
         const timeval wait{0, 10'000};
         ::setsockopt(m_socket, SOL_SOCKET, SO_RCVTIMEO, &wait, sizeof wait);
         // A UDP connect is immediate. If it fails, that is measured as a lack of replies.
-        static_cast<void>(::connect(m_socket, reinterpret_cast<const sockaddr *>(&to), sizeof to));
+        [[maybe_unused]] const int started
+            = ::connect(m_socket, reinterpret_cast<const sockaddr *>(&to), sizeof to);
         m_thread = std::jthread([this](const std::stop_token &stop) { ping(stop); });
     }
     void ping(const std::stop_token &stop)

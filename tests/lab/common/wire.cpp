@@ -138,7 +138,7 @@ namespace
 
 Reply replyOf(const std::vector<std::string> &list)
 {
-    Reply reply{std::atoi(list[0].c_str()), list[1], list[2]};
+    Reply reply{static_cast<int>(std::strtol(list[0].c_str(), nullptr, 10)), list[1], list[2]};
     if (list.size() == 5) {
         reply.job = list[3];
         reply.prompt = list[4];
