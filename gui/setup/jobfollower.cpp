@@ -17,7 +17,7 @@ JobFollower::JobFollower(ActionCenter &center, QObject *parent) : QObject(parent
     connect(&center, &ActionCenter::changed, this, &JobFollower::followRunningAction);
 }
 
-// Saving a setting opens the cluster again, with new checks, and the job goes on.
+// Saving a setting reopens the cluster with new checks. The job must survive that.
 void JobFollower::setCluster(const QString &name, Core::SetupChecks *checks)
 {
     if (!name.isEmpty() && std::exchange(m_cluster, name) != name) {
