@@ -12,7 +12,6 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from .cpptext import ANY_INCLUDE, INCLUDE, read, significant_text, with_sorted_includes
-from .renames import is_renaming, tokens
 
 ROOT = Path(__file__).resolve().parents[2]
 # Joint builds leave out -Wshadow, and the build folder may have been configured for g++.
@@ -42,7 +41,7 @@ def listed_files(*options: str) -> list[str]:
 @dataclass
 class Changes:
     code: list[str]
-    # Only comments or names changed, or the file or a header that it includes has moved.
+    # Only comments changed, or the file or a header that it includes has moved.
     cosmetic: list[str] = field(default_factory=list)
     lost_an_include: set[str] = field(default_factory=set)
 
@@ -59,13 +58,6 @@ def old_names(base: str) -> dict[str, str | None]:
     return names
 
 
-@functools.cache
-def names_at(commit: str) -> frozenset[str]:
-    """Every token of the C++ code in a commit."""
-    text = run("git", "grep", "-h", "", commit, "--", "*.cpp", "*.h").stdout
-    return frozenset(tokens(significant_text(text.replace("NOLINT", ""), LONGEST_FUNCTION)))
-
-
 def changes_since(base: str) -> Changes:
     names = old_names(base)
     moved = {old: new for new, old in names.items() if old}
@@ -79,9 +71,7 @@ def changes_since(base: str) -> Changes:
         new = read(file)
         before, after = (with_sorted_includes(significant_text(text, LONGEST_FUNCTION))
                          for text in (old, new))
-        is_cosmetic = before == after or is_renaming(file, before, after,
-                                                     lambda name: name in names_at(base))
-        (changes.cosmetic if is_cosmetic else changes.code).append(file)
+        (changes.cosmetic if before == after else changes.code).append(file)
         if set(ANY_INCLUDE.findall(old)) - set(ANY_INCLUDE.findall(new)):
             changes.lost_an_include.add(file)
     return changes

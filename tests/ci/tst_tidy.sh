@@ -113,16 +113,6 @@ sed -i '1i // A comment.' core/*.{h,cpp}
 expect passes .ci/tidy
 expect printed '0 required files; 4 changed only'
 restore
-behaviour "renaming a project identifier needs no check"
-sed -i 's/inner()/innerValue()/' core/inner.h core/a.cpp
-expect passes .ci/tidy
-expect printed '0 required files; 2 changed only'
-restore
-behaviour "calling a different function needs a check, even if the project already uses it"
-for name in b undeclared; do
-    sed -i "s/library()/$name()/" core/a.cpp
-    expect rejects core/a.cpp '' "undeclared identifier '$name'"
-done
 behaviour "text that only looks like a comment is code"
 echo 'const char *text = "//";' >>core/b.cpp && commit
 sed -i 's|"//";|"//"; size_t size();|' core/b.cpp
