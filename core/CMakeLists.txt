@@ -37,6 +37,7 @@ endif()
 binome_automoc(binome_core)
 # The first has its own compile definition, and the test programs replace the second.
 binome_together(binome_core core/config/settingkeys.cpp core/model/health/raised.cpp)
+binome_cover(binome_core)
 binome_precompile(binome_core ${precompiled_core})
 target_include_directories(binome_core PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(binome_core
