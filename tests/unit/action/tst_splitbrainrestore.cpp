@@ -20,6 +20,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+using ClusterChange = std::function<void(ClusterSnapshot &)>;
+
 const CopyRequest guest101{.owner = {.guest = 101}};
 const CopyRequest forced101{.owner = {.guest = 101}, .force = true};
 const QString secondDisk = u"/dev/r1vg/vm-101-disk-2"_s;
@@ -210,6 +212,48 @@ private slots:
         });
         VERIFY_DONE(restore());
         QCOMPARE(m_shell->sent.filter(u"node2# lvextend -L 8392704k"_s).size(), 2);
+    }
+
+    void aChangeAfterThePlanPreventsEveryWrite_data()
+    {
+        QTest::addColumn<ClusterChange>("change");
+        QTest::addColumn<QByteArray>("error");
+        const auto row = [](const char *error, const ClusterChange &change) {
+            QTest::newRow(error) << change << QByteArray(error);
+        };
+        row("was started during the restore",
+            [](ClusterSnapshot &s) { s.machines[node(1)].running.value->ids << 101; });
+        row("The disks of guest 101 are unknown", [](ClusterSnapshot &s) {
+            for (Machine &machine : s.machines)
+                machine.guestStorage = {};
+        });
+        row("now has a snapshot", [](ClusterSnapshot &s) {
+            s.machines[node(2)].logicalVolumes.value->last().attributes = u"owi-a---"_s;
+        });
+        row("for the restored volumes", [](ClusterSnapshot &s) {
+            s.machines[node(2)].logicalVolumes.value->last().size = Bytes{mib};
+            for (VolumeGroup &group : *s.machines[node(2)].volumeGroups.value)
+                group.free = {};
+        });
+    }
+    void aChangeAfterThePlanPreventsEveryWrite()
+    {
+        QFETCH(const ClusterChange, change);
+        QFETCH(const QByteArray, error);
+        const ActionPlan plan = planRestore(guest101, now());
+        change(now());
+        VERIFY_FAILS(m_shell->perform(plan), error);
+        QVERIFY(!m_shell->hasSent("of=/dev/"));
+    }
+
+    void aVolumeThatDiffersAfterTheWriteFailsTheRestore()
+    {
+        m_shell->before(u"sha256sum"_s, [this] {
+            if (m_shell->hasSent("of=/dev/"))
+                m_shell->write(node(2), disk101, "damaged");
+        });
+        VERIFY_FAILS(restore(), "differs from its saved copy after the restore");
+        QVERIFY(waitsForSavedCopy(101, now()));
     }
 
     void aVolumeThatIsOpenOnEitherNodeIsRefused()

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/runbook.h"
 #include "core/setup/stages.h"
 #include "tests/setupsample.h"
 #include "tests/stageplans.h"
 #include "tests/testmain.h"
+#include "tests/unit/setup/blockertable.h"
 #include "tests/unit/setup/drbdpairsample.h"
 
 #include <QTest>
@@ -43,6 +45,115 @@ private slots:
         QCOMPARE(progressOf(u"drill"_s, drbdPair("storage")), StageState::Waiting);
         QCOMPARE(progressOf(u"guest"_s, drbdPair("guest")), StageState::Done);
         QCOMPARE(progressOf(u"migration"_s, drbdPair("guest")), StageState::Ready);
+    }
+
+    void aStageFollowsWhatTheNodesReport_data()
+    {
+        QTest::addColumn<SetupState>("state");
+        QTest::addColumn<QString>("stage");
+        QTest::addColumn<QString>("summary");
+        const auto row = [](const char *stage, const char *moment, const QByteArray &facts,
+                            const char *summary) {
+            QTest::addRow("%s: %s", stage, summary)
+                << BlockerTable::changed(drbdPair(moment), BlockerTable::factsOnBoth(facts))
+                << QString::fromLatin1(stage) << QString::fromLatin1(summary);
+        };
+        row("storage", "disks", "fence-test", "Requires fencing");
+        row("storage", "storage", "lvm-conf " + "devices {\n}\n"_ba.toBase64(),
+            "LVM filter missing");
+        row("storage", "storage", "drbd-connection SyncSource\ndrbd-disks UpToDate/Inconsistent",
+            "Resync in progress");
+        row("migration", "guest",
+            "migration-login yes\nguest-allow-migrate true\ndrbd-connection SyncSource\ndrbd-disks "
+            "UpToDate/Inconsistent",
+            "Requires replicated storage");
+        row("drill", "guest", "drill vm1 42 1798330000", "Failover in 42");
+        row("drill", "guest", "drill other 42 1798330000", "Failover not tested");
+        row("grow-disk", "guest", "guest-capacity", "Requires a running guest");
+        const auto host = [](const QByteArray &lines) -> QByteArray {
+            return "host-settings " + lines.toBase64();
+        };
+        row("host-settings", "guest", host("checked yes\n"), "No unsafe settings");
+        row("host-settings", "guest", host("libvirt-guests\nchecked yes\n"),
+            "Unsafe settings found");
+        row("host-settings", "guest", host("machine-id 1\n"), "Not checked");
+    }
+    void aStageFollowsWhatTheNodesReport()
+    {
+        QFETCH(const SetupState, state);
+        QFETCH(const QString, stage);
+        QFETCH(const QString, summary);
+        const QString found = logText(checkStage(*stageNamed(stage), state).summary);
+        QVERIFY2(found.startsWith(summary), qPrintable(found));
+    }
+
+    void aPlanChangesOnlyWhatIsLeft_data()
+    {
+        QTest::addColumn<ActionPlan>("plan");
+        QTest::addColumn<QString>("sent");
+        QTest::addColumn<QString>("notSent");
+        const auto row = [](const QString &stage, const char *moment, const QByteArray &facts,
+                            const char *sent, const char *notSent) {
+            const SetupState state
+                = BlockerTable::changed(drbdPair(moment), BlockerTable::factsOnBoth(facts));
+            const StageDirection direction
+                = stage.startsWith(u"undo ") ? StageDirection::Undo : StageDirection::Apply;
+            QTest::addRow("%s: %s", qPrintable(stage), sent)
+                << planOf(stage.section(u' ', -1), state, direction) << QString::fromLatin1(sent)
+                << QString::fromLatin1(notSent);
+        };
+        row(u"storage"_s, "storage", "lvm-conf " + "devices {\n}\n"_ba.toBase64(), "r|^/dev/drbd|",
+            "drbdadm");
+        const QByteArray migrates
+            = "migration-login yes\nguest-allow-migrate true\nmigrating-guest vm1";
+        row(u"undo migration"_s, "guest", migrates, "/etc/binome/migration-*", "binome-drill");
+        row(u"undo migration"_s, "guest", migrates + "\nmigrating-guest vm2", "allow-migrate",
+            "authorized_keys");
+        row(u"undo drill"_s, "guest", "drill vm1 42 1798330000", "binome-drill",
+            "binome-migration-test");
+        row(u"undo second-fencing"_s, "guest", "pdu-login yes", "pdu-n2", "fence-n2");
+        const auto host = [](const QByteArray &line) -> QByteArray {
+            return "host-settings " + QByteArray(line + "\nchecked yes\n").toBase64();
+        };
+        row(u"host-settings"_s, "guest", host("libvirt-guests"), "libvirt-guests",
+            "binome-crm-handler");
+        row(u"host-settings"_s, "guest", host("outdated-handler vm1"), "binome-crm-handler",
+            "libvirt-guests");
+        row(u"host-settings"_s, "guest", host("unattended pacemaker"), "99binome-cluster",
+            "libvirt-guests");
+        row(u"host-settings"_s, "guest", host({}) + "\npublic-handler-lock yes", "umask 077",
+            "libvirt-guests");
+    }
+    void aPlanChangesOnlyWhatIsLeft()
+    {
+        QFETCH(const ActionPlan, plan);
+        QFETCH(const QString, sent);
+        QFETCH(const QString, notSent);
+        QCOMPARE(blockersOf(plan), QString());
+        const QString commands = commandsOf(plan);
+        QVERIFY2(commands.contains(sent) && !commands.contains(notSent), qPrintable(commands));
+    }
+
+    void aResourceFileOnOneNodeIsCopiedWithItsSecret()
+    {
+        const SetupState state = BlockerTable::changed(
+            drbdPair("connected"),
+            BlockerTable::facts(n2, "resource-file\nresource-ours\ntwo-primaries"));
+        const QString commands = commandsOf(planOf(u"storage"_s, state));
+        QVERIFY2(commands.contains(u"n1# cat /etc/drbd.d/vm1.res")
+                     && !commands.contains(u"shared-secret"),
+                 qPrintable(commands));
+    }
+
+    void theRunbookCreatesTheGuestInOrder()
+    {
+        const QString runbook = setupRunbook(BlockerTable::withPdu(drbdPair("disks")));
+        qsizetype position = 0;
+        for (const char *expected :
+             {"pdu-n2", "r|^/dev/drbd|", "vgcreate", "create-md", "/srv/tick.img", "--move"}) {
+            position = runbook.indexOf(QLatin1StringView(expected), position);
+            QVERIFY2(position >= 0, expected);
+        }
     }
 
     void disksMustHaveTheSameSectorSize()
