@@ -24925,6 +24925,18 @@
         <source>The DRBD state of a node is unknown. The resync continues unmonitored</source>
         <translation>L’état DRBD d’un nœud est inconnu. La resynchronisation se poursuit sans suivi</translation>
     </message>
+    <message>
+        <source>/etc/lvm/lvm.conf on %1 is missing, empty or unreadable. Restore the file.</source>
+        <translation>/etc/lvm/lvm.conf est absent, vide ou illisible sur %1. Restaurez ce fichier.</translation>
+    </message>
+    <message>
+        <source>%1 did not list the devices that can fence %2. Check “stonith_admin --list %2” there.</source>
+        <translation>%1 n’a pas listé les équipements qui assurent le fencing de %2. Vérifiez «&#xa0;stonith_admin --list %2&#xa0;» sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>“%1” failed. Run it on that machine to see why, then try again.</source>
+        <translation>«&#xa0;%1&#xa0;» a échoué. Lancez cette commande sur la machine pour en connaître la cause, puis réessayez.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

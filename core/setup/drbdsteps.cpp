@@ -196,4 +196,16 @@ QByteArray withLvmFilter(const QByteArray &conf, const QStringList &patterns, co
         return {};
     return text.insert(section.capturedEnd(), u"\n\t%1 = [ %2 ]"_s.arg(key, list)).toUtf8();
 }
+
+std::optional<Message> lvmConfFault(const NodeName &node, const MachineSurvey &survey,
+                                    const char *fact)
+{
+    if (survey.has("lvm-conf-unread"))
+        return Message::tr(
+            "/etc/lvm/lvm.conf on %1 is missing, empty or unreadable. Restore the file.",
+            {node.text()});
+    if (survey.has(fact) && withLvmFilter(survey.decoded(fact), {}).isEmpty())
+        return Message::tr("lvm.conf on %1 has no devices section. Add one.", {node.text()});
+    return std::nullopt;
+}
 } // namespace Core

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/action/steps/steps.h"
+#include "core/setup/survey.h"
 
 // The steps that create a DRBD resource, for DRBD 8.3 to 9. None of them can overwrite a replica
 // that holds data.
@@ -33,4 +34,7 @@ Step awaitDrbdSyncStep(const NodeName &node, const QString &resource);
 // Existing patterns are kept. Empty if the file has no devices section.
 QByteArray withLvmFilter(const QByteArray &conf, const QStringList &patterns,
                          const QString &key = QStringLiteral("global_filter"));
+// Why no filter can be added to the node's lvm.conf, which the survey has as `fact`; else nullopt.
+std::optional<Message> lvmConfFault(const NodeName &node, const MachineSurvey &survey,
+                                    const char *fact);
 } // namespace Core

@@ -110,6 +110,19 @@ void checkKnownBmcs(const SetupState &state, StageReport &report)
         report.block("setup.bmc.owner", owners.error().what);
 }
 
+StageReport unreadDevicesReport(const SetupState &state)
+{
+    StageReport report{.summary = Message::tr("Not checked")};
+    for (const NodeName &node : state.spec.nodeNames()) {
+        if (state.of(node).has("fences-peer-unread"))
+            report.block("setup.fence.unread",
+                         Message::tr("%1 did not list the devices that can fence %2. Check "
+                                     "“stonith_admin --list %2” there.",
+                                     {node.text(), state.spec.peerOf(node).name.text()}));
+    }
+    return report;
+}
+
 StageReport checkFencing(const SetupState &state)
 {
     if (!state.isPairUp())
@@ -127,6 +140,8 @@ StageReport checkFencing(const SetupState &state)
     }
     if (report.isBlocked())
         return report.withConclusion(StageState::Blocked, {});
+    if (const StageReport unread = unreadDevicesReport(state); unread.isBlocked())
+        return unread;
     if (hasOtherDevice(state, nodes[0]) || hasOtherDevice(state, nodes[1]))
         return checkExistingDevices(state);
     for (const SetupNode &node : state.spec.nodes) {

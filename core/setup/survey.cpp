@@ -28,6 +28,18 @@ bool isListed(const SetupNode &node, const QList<NodelistEntry> &nodelist)
     });
 }
 
+bool hasOnlineNode(const MachineSurvey &survey)
+{
+    return survey.crmMon && std::ranges::any_of(survey.crmMon->nodes, &PacemakerNode::online);
+}
+
+tl::unexpected<Error> failedQueryError(const QString &command)
+{
+    return failure(
+        ErrorKind::CommandFailed,
+        Message::tr("“%1” failed. Run it on that machine to see why, then try again.", {command}));
+}
+
 bool seesBothNodes(const MachineSurvey &survey)
 {
     if (!survey.quorum || !survey.quorum->quorate || survey.quorum->nodes.size() != 2)
@@ -72,6 +84,8 @@ Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime
             Message::tr(
                 "%1 did not reply within a minute. Check the load of the machine, then try again.",
                 {survey.value("timed-out")}));
+    if (survey.has("failed"))
+        return failedQueryError(survey.value("failed"));
     const qint64 time = survey.value("time").toUInt();
     if (time == 0 || !output.out.endsWith('\n'))
         return failure(ErrorKind::ParseFailed, Message::tr("The check returned incomplete output."),
@@ -90,6 +104,9 @@ Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime
     survey.crmMon = valueOrNone(parseCrmMon(decoded("pacemaker")));
     if (survey.crmMon && survey.crmMon->answer.code != 0)
         survey.crmMon.reset();
+    // Until Pacemaker has a node online, no stage relies on the CIB.
+    if (survey.has("cib-failed") && hasOnlineNode(survey))
+        return failedQueryError(survey.value("cib-failed"));
     survey.qnetdClusters
         = parseQnetdClusters(decoded("qnetd-clusters")).value_or(QnetdClusters()).names;
     return survey;

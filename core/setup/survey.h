@@ -34,7 +34,8 @@ struct MachineSurvey {
     bool hasProgram(const char *name) const;
     QString interfaceWith(const QString &address) const; // empty if no interface has the address
 };
-// ParseFailed if the output is incomplete; Refused if the survey did not run as root.
+// Timeout or CommandFailed if a query gave no answer; ParseFailed if the output is incomplete;
+// Refused if the survey did not run as root.
 Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime &received);
 
 struct SetupState {

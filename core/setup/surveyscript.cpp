@@ -15,8 +15,10 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr auto quorumServerSurvey = R"sh(holds qnetd timeout 45 corosync-qnetd-tool -s
-encoded qnetd-clusters timeout 45 corosync-qnetd-tool -l
+constexpr auto quorumServerSurvey = R"sh(if required corosync-qnetd-tool -s >/dev/null; then
+  fact qnetd yes
+  encoded qnetd-clusters succeeding corosync-qnetd-tool -l
+fi
 [ ! -s /etc/corosync/qnetd/nssdb/qnetd-cacert.crt ] ||
   fact qnetd-ca "$(certificateSum /etc/corosync/qnetd/nssdb)"
 )sh";

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Part of the setup survey: corosync and the QDevice client.
+readableIfPresent /etc/corosync/corosync.conf /var/lib/pacemaker/cib/cib.xml
 encoded corosync-conf cat /etc/corosync/corosync.conf
 [ ! -s /etc/corosync/authkey ] || fact authkey "$(checksum </etc/corosync/authkey)"
 holds stored-resources grep '<primitive' /var/lib/pacemaker/cib/cib.xml

@@ -21,7 +21,7 @@ describeWithFile() {
     echo "file $(readlink -f "$file")"
     encoded file-text perl -0777 -pe 's/(shared-secret\s+)("(\\.|[^"\\])*"|[^\s;]+)/$1"***"/g' "$file"
   done
-  ! pidof pacemakerd >/dev/null || timeout 45 cibadmin --query --xpath \
+  ! pidof pacemakerd >/dev/null || queryCib cibadmin --query --xpath \
     "//primitive[.//nvpair[@name='drbd_resource' and @value='$resource']]" |
     sed -n 's/.*<primitive\( [^>]*\)\? id="\([^"]*\)".*/pacemaker \2/p'
 }
@@ -35,20 +35,21 @@ describeNewDisk() {
     probeDisk "/dev/${part##*/}" | grep '^disk-use' | grep -qv ' file /etc/drbd' &&
       echo "used-partition $label"
   done
-  echo "group $(timeout 45 pvs --noheadings -o vg_name "$disk")"
+  echo "group $(required pvs --noheadings -o vg_name "$disk")"
 }
-volumeFacts=$(for resource in $(timeout 45 drbdadm sh-resources); do
+volumeFacts=$(for resource in $(drbdResources); do
   targets=$(drbdadm dump "$resource" | sed -n "s|^ *volume \([0-9]*\) {|$resource/\1|p" | sort -u)
   for target in ${targets:-$resource}; do encoded drbd-volume describeWithFile "$target"; done
 done)
-timeout 45 pvs --noheadings -o pv_name,vg_name | while read -r member name; do
+required pvs --noheadings -o pv_name,vg_name | while read -r member name; do
   [ -z "$name" ] || echo "lvm-sector-size $name $(blockdev --getss "$member")"
 done
+! command -v lvcreate >/dev/null || grep -q . /etc/lvm/lvm.conf || fact lvm-conf-unread yes
 if [ -n "$volumeFacts" ]; then
   echo "$volumeFacts"
   holds has-parted command -v parted
   encoded current-lvm-conf cat /etc/lvm/lvm.conf
-  timeout 45 vgs --noheadings --units b --nosuffix -o vg_name,vg_free | sed 's/^/lvm-group /'
-  timeout 45 lvs --noheadings --separator / -o vg_name,lv_name | sed 's/^/lvm-volume /'
+  required vgs --noheadings --units b --nosuffix -o vg_name,vg_free | sed 's/^/lvm-group /'
+  required lvs --noheadings --separator / -o vg_name,lv_name | sed 's/^/lvm-volume /'
   [ -z "$newDisk" ] || encoded new-disk describeNewDisk
 fi

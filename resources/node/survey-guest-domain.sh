@@ -19,11 +19,11 @@ done
 [ ! -e "/run/libvirt/qemu/$guest.pid" ] ||
   fact guest-capacity "$(LC_ALL=C timeout 45 virsh --connect qemu:///system domblkinfo "$guest" vda | sed -n 's/^Capacity: *//p')"
 if pidof pacemakerd >/dev/null; then
-  required cibadmin --query --xpath "//primitive[@id='$guest']" | sed -En \
+  queryCib cibadmin --query --xpath "//primitive[@id='$guest']" | sed -En \
     's/.*name="(config|allow-migrate)" value="([^"]*)".*/guest-\1 \2/p'
-  required cibadmin --query --node-path --xpath "//primitive[.//nvpair[contains(@value, 'binome-peer')]]
+  queryCib cibadmin --query --node-path --xpath "//primitive[.//nvpair[contains(@value, 'binome-peer')]]
     [.//nvpair[@name='allow-migrate' and @value='true']]" | sed 's/^/migrating-guest /'
-  required cibadmin --query --xpath "//nodes/node[@uname='$self']" | sed -En \
+  queryCib cibadmin --query --xpath "//nodes/node[@uname='$self']" | sed -En \
     's/.*name="binome-(migration-test|drill)" value="([^"]*)".*/\1 \2/p'
 fi
 [ ! -e /etc/ssh/ssh_config.d/binome.conf ] || holds migration-login timeout 45 ssh -n binome-peer true

@@ -17,9 +17,9 @@ if command -v lvcreate >/dev/null; then
   lvmconfig devices/global_filter | grep -qF 'r|^/dev/drbd|' || encoded lvm-conf cat /etc/lvm/lvm.conf
 fi
 report='--noheadings --units b --nosuffix'
-groupRow=$(timeout 45 vgs $report -o vg_free,vg_tags "$group")
+groupRow=$(required vgs $report -o vg_free,vg_tags "$group")
 echo "$groupRow" | { read -r free tags; fact group-free "$free"; fact group-tags "$tags"; }
-timeout 45 lvs $report -o lv_size,lv_tags "$group/$guest" |
+required lvs $report -o lv_size,lv_tags "$group/$guest" |
   { read -r size tags; fact volume-size "$size"; fact volume-tags "$tags"; }
 fact volume-type "$(blkid -p -o value -s TYPE "/dev/$group/$guest")"
 # DRBD writes past the page cache of its backing device, so the read must bypass it too.
@@ -29,9 +29,9 @@ if [ -e "$resourceFile" ]; then
   holds resource-ours grep -F "disk /dev/$group/$guest;" "$resourceFile"
   holds two-primaries grep allow-two-primaries "$resourceFile"
   fact drbd-device "$(drbdadm sh-dev "$guest")"
-  fact drbd-connection "$(timeout 45 drbdadm cstate "$guest")"
-  fact drbd-disks "$(timeout 45 drbdadm dstate "$guest")"
-  fact drbd-role "$(timeout 45 drbdadm role "$guest")"
+  fact drbd-connection "$(required drbdadm cstate "$guest")"
+  fact drbd-disks "$(required drbdadm dstate "$guest")"
+  fact drbd-role "$(required drbdadm role "$guest")"
 else
   drbdadm sh-resources | tr ' ' '\n' | sed 's/^/used-name /'
   drbdadm dump all | sed -n 's/.* minor \([0-9]*\);.*/used-minor \1/p; s/.*address .*:\([0-9]*\);.*/used-port \1/p'

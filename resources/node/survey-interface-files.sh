@@ -6,6 +6,7 @@
 # shellcheck disable=SC2013 # ifupdown also splits these lines into words and expands patterns
 interfaceFile() (
   file=$(readlink -f "$1") && [ -f "$file" ] && [ "$2" -lt 5 ] && cd "${1%/*}" || exit
+  readableIfPresent "$file"
   encoded "interface-file $(stat -c %a "$file") $file" cat "$file"
   for sourced in $(sed -En 's/^\s*source\s+//p; s|^\s*source-directory\s+(\S+).*|\1/*|p' "$file"); do
     case $sourced in /*) ;; *) sourced=./$sourced;; esac

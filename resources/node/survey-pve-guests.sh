@@ -5,6 +5,7 @@
 # Part of the setup survey: the storage, guests and replicas of a Proxmox VE node.
 # Only the named keys leave the node: a guest's file can hold a password hash.
 if cd /etc/pve; then
+  readableIfPresent storage.cfg replication.cfg ha/resources.cfg
   encoded storages grep -HE '^([a-z]+:|\s+(pool|nodes|content|shared|disable|target|schedule|comment|remove_job)\b)' \
     storage.cfg replication.cfg
   encoded guest-files grep -HE '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|unused|net|mp)[0-9]+:|(rootfs|memory|vmstate|delete):|\[)' \

@@ -9,7 +9,7 @@ if [ -n "$suspended" ]; then
   grep -H . "$BINOME_ROOT"/proc/spl/kstat/zfs/*/state | sed 's,.*/\(.*\)/state:,zpool \1 ,'
 elif timeout 45 zpool list >/dev/null; then
   fact zfs yes
-  timeout 45 zpool list -H -o name,health | tr '\t' ' ' | sed 's/^/zpool /'
-  timeout 45 zfs list -H -t filesystem -o name | sed 's/^/dataset /'
-  timeout 45 zfs list -H -t snapshot -o name | sed -n '/@__replicate_[0-9]/s/^/replica /p'
+  succeeding zpool list -H -o name,health | tr '\t' ' ' | sed 's/^/zpool /'
+  succeeding zfs list -H -t filesystem -o name | sed 's/^/dataset /'
+  succeeding zfs list -H -t snapshot -o name | sed -n '/@__replicate_[0-9]/s/^/replica /p'
 fi

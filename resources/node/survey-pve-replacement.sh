@@ -14,9 +14,9 @@ awk '$1 == "iface" && !seen[$2]++ { print $2 }' /etc/network/interfaces | while 
   [ ! -e "/sys/class/net/$name/mtu" ] || fact link-mtu "$name $(cat "/sys/class/net/$name/mtu")"
 done
 if [ -z "$suspended" ]; then
-  timeout 45 zpool list -H -o name,guid | tr '\t' ' ' | sed 's/^/zpool-guid /'
-  timeout 45 zfs list -Hp -d 0 -o name,used | tr '\t' ' ' | sed 's/^/zpool-used /'
-  timeout 45 zfs list -H -t filesystem -o name,encryption,mountpoint | tr '\t' ' ' | sed 's/^/dataset-properties /'
+  required zpool list -H -o name,guid | tr '\t' ' ' | sed 's/^/zpool-guid /'
+  required zfs list -Hp -d 0 -o name,used | tr '\t' ' ' | sed 's/^/zpool-used /'
+  required zfs list -H -t filesystem -o name,encryption,mountpoint | tr '\t' ' ' | sed 's/^/dataset-properties /'
   [ -e /etc/corosync/corosync.conf ] ||
-    timeout 45 zpool import -d /dev/disk/by-id | awk '$1 == "pool:" { name = $2 } $1 == "id:" { print "zpool-importable", name, $2 }'
+    required zpool import -d /dev/disk/by-id | awk '$1 == "pool:" { name = $2 } $1 == "id:" { print "zpool-importable", name, $2 }'
 fi

@@ -42,7 +42,7 @@ describeAgent() {
   [ ! -x "$agent" ] || fact resource-need "$agent"
 }
 if pidof pacemakerd >/dev/null; then
-  cib=$(required cibadmin --query --scope configuration)
+  cib=$(queryCib cibadmin --query --scope configuration)
   case $cib in *' id="binome-new-'*)
     fact needs-listed yes
     # Each node has only the password script that fences its peer.

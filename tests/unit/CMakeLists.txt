@@ -9,7 +9,7 @@ binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster LONG tst
         tst_nodepaths tst_powerfailure tst_privatestores tst_pvehistoryscripts tst_pvetraces
         tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_safestate tst_setupfiles tst_splitbrainscripts
         tst_overlappingsteps tst_stopwatching tst_changenotifications tst_unseeneffect tst_unuseddisk tst_externalaccess
-        tst_lossinmaintenance tst_pairrulescript tst_unknownjobs
+        tst_lossinmaintenance tst_pairrulescript tst_unknownjobs tst_unreadsurvey tst_setupsteps
         tst_stayawake tst_toolvariants tst_monitorlogin tst_quietlog tst_backupproblems tst_guestfit tst_guestneeds tst_corosyncstart tst_poolfaults)
 add_dependencies(unit_tests binomectl)
 if(NOT WIN32) # these tests wait for shells, for up to a minute

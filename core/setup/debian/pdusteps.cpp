@@ -16,9 +16,9 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto pduSurveyScript = R"sh(if pidof pacemakerd >/dev/null; then
-  required cibadmin --query --xpath "//primitive[@id='pdu-$peer']" |
+  queryCib cibadmin --query --xpath "//primitive[@id='pdu-$peer']" |
     sed -n 's/.*<primitive.* description="\([^"]*\)".*/pdu-device \1/p'
-  required cibadmin --query --scope fencing-topology | grep -E "target=\"$peer\"|target-(pattern|attribute)=" |
+  queryCib cibadmin --query --scope fencing-topology | grep -E "target=\"$peer\"|target-(pattern|attribute)=" |
     sed -n 's/.* id="\([^"]*\)".*/fence-level \1/p'
 fi
 )sh";

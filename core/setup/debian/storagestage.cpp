@@ -35,8 +35,7 @@ std::vector<Step> lvmFilterSteps(const SetupState &state)
     for (const NodeName &node : state.spec.nodeNames()) {
         const MachineSurvey &survey = state.of(node);
         if (survey.has("lvm-conf"))
-            steps.push_back(hideGuestVolumesStep(
-                node, QByteArray::fromBase64(survey.value("lvm-conf").toLatin1())));
+            steps.push_back(hideGuestVolumesStep(node, survey.decoded("lvm-conf")));
     }
     return steps;
 }
@@ -79,10 +78,9 @@ void checkStorageNode(const SetupState &state, const SetupNode &node, StageRepor
                     Message::tr("drbd.service is enabled on %1. Disable it, because Pacemaker "
                                 "starts DRBD.",
                                 {name}));
-    const QByteArray lvmConf = QByteArray::fromBase64(survey.value("lvm-conf").toLatin1());
-    if (!lvmConf.isEmpty() && withLvmFilter(lvmConf, {}).isEmpty())
-        report.block("setup.storage.lvm",
-                     Message::tr("lvm.conf on %1 has no devices section. Add one.", {name}));
+    if (const auto fault = lvmConfFault(node.name, survey, "lvm-conf");
+        fault && !survey.has("hides-drbd"))
+        report.block("setup.storage.lvm", *fault);
 }
 
 // Setup never writes to a volume group, a volume or a resource that it did not create.
@@ -308,7 +306,7 @@ void undoStorage(const StageRequest &request, ActionPlan &plan)
         return;
     for (const NodeName &node : state.spec.nodeNames()) {
         const MachineSurvey &survey = state.of(node);
-        const bool isUsed = survey.has("volume-size")
+        const bool isUsed = (survey.has("volume-size") || survey.has("volume-type"))
             && !(hasVolumeTag(survey, emptyVolumeTag) && survey.has("volume-blank"));
         if (isUsed || (survey.has("resource-file") && !survey.has("resource-ours")))
             return block(

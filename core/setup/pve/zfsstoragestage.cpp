@@ -189,7 +189,8 @@ void undoZfsStorage(const StageRequest &request, ActionPlan &plan)
         plan.steps.push_back(stepWithStateTests(
             {.title = plan.title, .copies = CopyEffects::none()},
             {{first, commandLine({u"pvesm"_s, u"remove"_s, pool})}},
-            {{first, visibleScript(R"(! grep -xF "zfspool: $1" /etc/pve/storage.cfg)", {pool}),
+            {{first,
+              visibleScript(R"(grep -xF "zfspool: $1" /etc/pve/storage.cfg; [ $? = 1 ])", {pool}),
               Message::tr("The storage %1 still exists.", {pool})}}));
     plan.steps.push_back(pveDeleteRecordsStep(state.spec, {storageRecord}));
 }

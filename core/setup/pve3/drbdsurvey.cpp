@@ -18,9 +18,9 @@ namespace
 constexpr qint64 mebibyte = 1024LL * 1024;
 
 constexpr auto storageSurvey = R"sh(sed -n 's/^lvm: */storage /p' /etc/pve/storage.cfg
-for resource in $(timeout 45 drbdadm sh-resources); do
+for resource in $(drbdResources); do
   fact drbd-resource "$resource"
-  fact "$resource-state" "$(for query in cstate role dstate; do timeout 45 drbdadm $query $resource; done | tr '\n' ' ')"
+  fact "$resource-state" "$(for query in cstate role dstate; do required drbdadm $query $resource; done | tr '\n' ' ')"
 done
 holds drbd-files grep -rs '^[[:space:]]*resource ' /etc/drbd.conf /etc/drbd.d
 )sh";

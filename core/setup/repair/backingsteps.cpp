@@ -39,7 +39,8 @@ constexpr auto installResourceScript = R"sh(trap 'rm -f "$1.binome"' EXIT
 drbdadm -c "$1.binome" dump "$2" >/dev/null </dev/null && chmod --reference="$1" "$1.binome" &&
   chown --reference="$1" "$1.binome" && mv -f "$1.binome" "$1")sh";
 
-constexpr auto isHiddenScript = R"sh(! lvmdiskscan 2>/dev/null | awk '$1 ~ "^/dev/" { print $1 }' |
+constexpr auto isHiddenScript = R"sh(scanned=$(lvmdiskscan 2>/dev/null) || exit
+! echo "$scanned" | awk '$1 ~ "^/dev/" { print $1 }' |
   xargs -r -n 1 readlink -f | grep -xF "$(readlink -f "$1")")sh";
 
 StateTest blockDeviceTest(const NodeName &node, const QString &device)
@@ -111,7 +112,8 @@ Step partitionStep(const DiskReplacement &replacement)
 
 // After the resync, LVM would also find the replicated volume group on the backing device, and
 // could write to it, bypassing DRBD.
-std::vector<Step> backingFilterSteps(const SetupState &state, const DiskReplacement &replacement)
+std::vector<Step> backingFilterSteps(const SetupState &state, const DiskReplacement &replacement,
+                                     ActionPlan &plan)
 {
     const NodeName &node = replacement.node;
     const QByteArray before = state.of(node).decoded("current-lvm-conf");
@@ -132,7 +134,11 @@ std::vector<Step> backingFilterSteps(const SetupState &state, const DiskReplacem
         preview << previewOn(node, tests.last().command);
     }
     std::vector<Step> steps;
-    if (tests.isEmpty() || before.isEmpty())
+    if (tests.isEmpty())
+        return steps;
+    if (const auto fault = lvmConfFault(node, state.of(node), "current-lvm-conf"))
+        block(plan, "setup.storage.lvm", *fault);
+    if (before.isEmpty()) // the node has no LVM
         return steps;
     // The LVM of Proxmox VE 3.0 predates global_filter.
     const QString key
@@ -216,7 +222,7 @@ std::vector<Step> backingSteps(const SetupState &state, const DiskReplacement &r
             steps.push_back(installStep(replacement.node, {{"parted", "parted"}}, survey));
         steps.push_back(partitionStep(replacement));
     }
-    append(steps, backingFilterSteps(state, replacement));
+    append(steps, backingFilterSteps(state, replacement, plan));
     append(steps, resourceFileSteps(state, replacement, plan));
     if (replacement.layout == BackingKind::Disk && !plan.blocked() && !steps.empty())
         steps.back()

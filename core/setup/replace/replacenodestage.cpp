@@ -6,6 +6,7 @@
 #include "core/model/facts/nodehold.h"
 #include "core/plan/jobstages.h"
 #include "core/setup/debian/storagesteps.h"
+#include "core/setup/drbdsteps.h"
 #include "core/setup/fencingstage.h"
 #include "core/setup/fencingsteps.h"
 #include "core/setup/networkstage.h"
@@ -89,6 +90,9 @@ StageReport checkNodeReplacement(const SetupState &state)
         return report.withConclusion(StageState::Ready,
                                      Message::tr("Fencing of %1 not tested", name));
     case ReplacementPhase::Copy:
+        if (const auto fault = lvmConfFault(node.name, node.survey(), "unfiltered-lvm-conf");
+            fault && node.source().has("hides-drbd") && !node.survey().has("hides-drbd"))
+            report.block("setup.storage.lvm", *fault);
         if (needsNewVolumes(node))
             addFindingsOf(replaceDiskStage(), withoutStandby(node), report);
         return report.withConclusion(

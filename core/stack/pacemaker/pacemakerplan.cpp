@@ -24,6 +24,7 @@
 #include "core/stack/pacemaker/pacemakersteps.h"
 #include "core/stack/pacemaker/pacemakerupdate.h"
 #include "core/stack/pacemaker/pacemakerwholecluster.h"
+#include <functional>
 
 namespace Core
 {
@@ -154,6 +155,15 @@ void warnAboutUnmanagedResources(NodeDraft &draft, const QList<GuestView> &guest
                         {draft.node().text(), namesOf(staying)}));
 }
 
+// A node or a crm_mon that does not reply proves nothing.
+bool isPacemakerDown(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const Machine &machine = machineOf(snapshot, node);
+    const std::optional<Error> &error = machine.pacemaker.error;
+    return isMachineReachable(machine) && !(error && error->kind == ErrorKind::Timeout)
+        && !pacemakerStatusOn(node, snapshot);
+}
+
 void planNodeLeave(NodeDraft &draft)
 {
     const NodeName node = draft.node();
@@ -172,12 +182,10 @@ void planNodeLeave(NodeDraft &draft)
     const Message title = Message::tr("Stop Pacemaker and corosync on %1", name);
     const Message stillSeen = Message::tr("%1 has not left the cluster yet", name);
     if (pacemakerCommandNode(draft.snapshot, node).isEmpty()) { // no node can report the end state
-        const auto isPacemakerDown
-            = [node](const ClusterSnapshot &now) { return !pacemakerStatusOn(node, now); };
         expectLoss(draft.plan, guests);
-        return draft.add(managerStep(node, title, CopyEffects::evacuates(node),
-                                     pacemakerServiceCommand(leaveScript),
-                                     conditionFrom(isPacemakerDown, stillSeen), pacemakerTimeout));
+        return draft.add(managerStep(
+            node, title, CopyEffects::evacuates(node), pacemakerServiceCommand(leaveScript),
+            conditionFrom(std::bind_front(isPacemakerDown, node), stillSeen), pacemakerTimeout));
     }
     const auto hasLeft = [node, stillSeen](const PacemakerStatus &status) {
         const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);

@@ -186,6 +186,13 @@ private slots:
         addRow("setup.quorum.unknown", stage,
                changed(SetupSample::state("complete"), forgetQuorumServer), loseQuorumServerVote,
                "192.0.2.3 is not providing its vote");
+        addRow(
+            "setup.unreachable", stage, SetupSample::state("fenced"),
+            [](SetupState &state) {
+                state.surveys.remove(qs);
+                state.add(qs, failure(ErrorKind::Timeout, message("No reply")), {});
+            },
+            "qs could not be checked: No reply");
     }
     void quorumServer() { verifyRow(); }
 
@@ -204,7 +211,17 @@ private slots:
                "different major versions");
         addRow("setup.storage.lvm", "storage", disks,
                facts(n2, "lvm-conf " + QByteArray("global {\n}\n").toBase64()), "lvm.conf on n2");
+        addRow("setup.storage.lvm", "storage", disks, facts(n2, "lvm-conf\nlvm-conf-unread yes"),
+               "lvm.conf on n2 is missing");
+        addRow("setup.storage.lvm", "storage",
+               changed(drbdPair("storage"), facts(n1, "lvm-conf-unread yes\nhides-drbd yes")),
+               facts(n1, "hides-drbd"), "lvm.conf on n1 is missing");
         addRow("setup.disk.shared", "storage", disks, factsOnBoth("disk-wwn naa.6001"), "naa.6001");
+        addRow("setup.storage.space", "storage", disks,
+               facts(n2, "group-free 1048576\ngroup-tags binome"), "n2 has only");
+        addRow("setup.hostname", "storage", disks, facts(n2, "hostname other"), "other");
+        addRow("setup.storage.used", "undo storage", drbdPair("storage"),
+               factsOnBoth("volume-size\nvolume-tags"), "may contain data");
         const SetupState connected = drbdPair("connected");
         addRow("setup.storage.mode", "storage", connected, factsOnBoth("two-primaries"),
                "other DRBD mode");
@@ -227,6 +244,7 @@ private slots:
                "libvirt on n1");
         addRow("setup.guest.memory", "guest", empty, facts(n2, "memory-kib 16384"),
                "n2 does not have enough memory");
+        addRow("setup.guest.image", "guest", empty, factsOnBoth("image-size"), "was not found");
         const SetupState running = drbdPair("guest");
         addRow("setup.guest.foreign", "guest", running, factsOnBoth("guest-config /srv/vm1.xml"),
                "Pacemaker already has a resource named vm1");
@@ -267,6 +285,10 @@ private slots:
         };
         addRow("replace.volumes", "replace-disk", pair, addIntactVolume,
                "r1 has volumes on other disks");
+        addRow(
+            "setup.storage.lvm", "replace-disk",
+            FailedVolumes::state(FailedVolumes::missing, "holds-lvm yes\n" + FailedVolumes::good),
+            facts(n2, "lvm-conf-unread yes"), "lvm.conf on n2 is missing");
     }
     void diskReplacement() { verifyRow(); }
 

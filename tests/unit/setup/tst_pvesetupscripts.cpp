@@ -142,6 +142,15 @@ private slots:
         QCOMPARE(pveRecord(pair, u"drill-100"_s), u"131 1798330000"_s);
     }
 
+    void aStorageIsNotRemovedBecauseItsFileCannotBeRead()
+    {
+        const Step removal = Pair("storage").undo("storage").steps.at(0);
+        FolderNodes nodes;
+        QVERIFY(!removal.verify(nodes));
+        nodes.write(pve1, "/etc/pve/storage.cfg", "dir: local\n");
+        QVERIFY(removal.verify(nodes));
+    }
+
     void theSurveyReadsWhatTheGuestNeeds()
     {
         FolderNodes nodes;

@@ -114,6 +114,24 @@ private slots:
         QVERIFY(!hasPassedFenceTest(state, state.spec.node(n1)));
     }
 
+    void noDataIsCopiedToANodeWhoseLvmFilterCannotBeSet()
+    {
+        SetupState state = pairWithHeldNode();
+        state.surveys[n1].crmMon->nodes[1].standby = true;
+        setFact(state, n1, "hides-drbd", u"yes"_s);
+        const auto setConf = [&state](const QByteArray &text) {
+            setFact(state, n2, "unfiltered-lvm-conf", QString::fromLatin1(text.toBase64()));
+            setFact(state, n2, "lvm-conf-unread", text.isEmpty() ? u"yes"_s : QString());
+        };
+        setConf("devices {\n}\n");
+        QCOMPARE(blockersOf(nodeReplacementPlan(state)), QString());
+        QVERIFY(commandsOf(nodeReplacementPlan(state)).contains(u"r|^/dev/drbd|"));
+        for (const char *text : {"global {\n}\n", ""}) {
+            setConf(text);
+            QCOMPARE(blockersOf(nodeReplacementPlan(state)), u"setup.storage.lvm"_s);
+        }
+    }
+
     void theNodeStaysHeldWhileItLacksWhatTheResourcesUse()
     {
         SetupState state = pairWithHeldNode();

@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/wholefile.h"
+#include "core/setup/stages.h"
+#include "core/setup/surveyscript.h"
+#include "core/setup/trainingroot.h"
+#include "tests/setupsample.h"
+#include "tests/testmain.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// A folder on which the whole survey runs. Every query that has a time limit succeeds silently,
+// except for the one that a test names, and crm_mon, which reports both nodes online.
+class SurveyedFolder
+{
+public:
+    explicit SurveyedFolder(const QString &platform = u"debian"_s)
+    {
+        tool("id", "echo 0");
+        tool("pidof", ":");
+        tool("lvcreate", ":");
+        tool("timeout", R"sh(shift
+case $* in
+  "${faultyQuery:-none}"*) exit "$faultyStatus";;
+  crm_mon*) cat "$TMPDIR/crm_mon.xml";;
+  'drbdadm sh-resources') echo r1;;
+esac)sh");
+        for (const QString &name :
+             u"awk base64 cat cut date grep head ls readlink sed sh sort tr"_s.split(u' '))
+            QFile::link(QStandardPaths::findExecutable(name), pathOf("usr/bin/" + name.toUtf8()));
+        write("crm_mon.xml",
+              QByteArray::fromBase64(
+                  parseSurveyFacts(SetupSample::captured("complete", SetupSample::n1))
+                      .value(u"pacemaker"_s)
+                      .value(0)
+                      .toLatin1()));
+        if (platform == u"pve" || platform == u"pve3") {
+            write("etc/pve/.members", {});
+            tool(platform == u"pve" ? "ha-manager" : "cman_tool", ":");
+        }
+        m_machine = platform == u"quorum server" ? SetupSample::qs : SetupSample::n1;
+    }
+
+    QString pathOf(const QByteArray &name) const
+    {
+        return m_root.filePath(QString::fromUtf8(name));
+    }
+    void write(const QByteArray &name, const QByteArray &text) const
+    {
+        QVERIFY(QDir().mkpath(QFileInfo(pathOf(name)).path()));
+        QVERIFY(writeAtomically(pathOf(name), text,
+                                QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+    }
+
+    Expected<MachineSurvey> survey(const QString &faultyQuery = {}, int status = 0) const
+    {
+        SetupSpec spec = setupSpecOf(SetupSample::profile()).value();
+        spec.settings.given[u"guestName"_s] = u"vm1"_s;
+        spec.nodes[0].settings.given[u"disk"_s] = u"/dev/sdb"_s;
+        const Command command = confinedCommand(m_root.path(), surveyCommand(spec, m_machine));
+        QProcess process;
+        process.setWorkingDirectory(m_root.path());
+        process.start(command.program,
+                      QStringList{u"faultyQuery="_s + faultyQuery, u"faultyStatus=%1"_s.arg(status)}
+                          + command.arguments);
+        process.waitForFinished();
+        return parseSurvey(withoutRoot(m_root.path(), {.out = process.readAll()}), {});
+    }
+
+private:
+    void tool(const QByteArray &name, const QByteArray &script) const
+    {
+        write("usr/bin/" + name, "#!/bin/sh\n" + script + '\n');
+    }
+
+    QTemporaryDir m_root;
+    NodeName m_machine;
+};
+
+QString errorOf(const Expected<MachineSurvey> &survey)
+{
+    return survey ? QString() : logText(survey.error().what);
+}
+} // namespace
+
+class TstUnreadSurvey : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aQueryWithoutAnswerFailsTheSurvey_data()
+    {
+        QTest::addColumn<QString>("platform");
+        QTest::addColumn<QString>("query");
+        QTest::addColumn<int>("status");
+        const auto row = [](const char *platform, const char *query, int status) {
+            QTest::addRow("%s: %s exits with %d", platform, query, status)
+                << QString::fromLatin1(platform) << QString::fromLatin1(query) << status;
+        };
+        constexpr int timedOut = 124;
+        for (const char *query :
+             {"drbdadm sh-resources", "pvs", "vgs --noheadings --units b --nosuffix -o vg_free",
+              "vgs --noheadings --units b --nosuffix -o vg_name", "lvs --noheadings --units",
+              "lvs --noheadings --separator"})
+            row("debian", query, timedOut);
+        for (const char *query : {"cibadmin --query --xpath",
+                                  "cibadmin --query --scope fencing-topology", "crm_attribute"})
+            row("debian", query, 102);
+        for (const char *query :
+             {"cman_tool", "fence_tool", "service rgmanager", "vzlist", "iscsiadm"})
+            row("pve3", query, timedOut);
+        for (const char *query : {"zpool list -H -o name,health", "zfs list -H -t filesystem",
+                                  "zfs list -H -t snapshot"})
+            row("pve", query, 1);
+        row("pve", "zpool import", timedOut);
+        row("quorum server", "corosync-qnetd-tool -s", timedOut);
+        row("quorum server", "corosync-qnetd-tool -l", 1);
+    }
+    void aQueryWithoutAnswerFailsTheSurvey()
+    {
+        QFETCH(const QString, platform);
+        QFETCH(const QString, query);
+        QFETCH(const int, status);
+        const QString error = errorOf(SurveyedFolder(platform).survey(query, status));
+        QVERIFY2(error.contains(query.section(u' ', 0, 0)), qPrintable(error));
+        QCOMPARE(error.contains(u"did not reply"), status == 124);
+    }
+
+    void aQueryThatFindsNothingIsAnAnswer()
+    {
+        QCOMPARE(errorOf(SurveyedFolder().survey(u"cibadmin"_s, 105)), QString());
+        QCOMPARE(errorOf(SurveyedFolder().survey(u"vgs"_s, 5)), QString());
+        QCOMPARE(errorOf(SurveyedFolder(u"pve"_s).survey(u"zpool import"_s, 1)), QString());
+        QCOMPARE(errorOf(SurveyedFolder(u"pve3"_s).survey(u"vzlist"_s, 1)), QString());
+        QCOMPARE(errorOf(SurveyedFolder(u"quorum server"_s).survey(u"corosync-qnetd"_s, 3)),
+                 QString());
+    }
+
+    void theCibIsNotExpectedWhilePacemakerStarts()
+    {
+        const SurveyedFolder node;
+        node.write("crm_mon.xml", {});
+        QCOMPARE(errorOf(node.survey(u"cibadmin"_s, 102)), QString());
+    }
+
+    void drbdDevicesWithoutReadableResourcesFailTheSurvey()
+    {
+        const SurveyedFolder node;
+        QCOMPARE(errorOf(node.survey(u"drbdadm"_s, 10)), QString());
+        node.write("sys/block/drbd0/size", "8");
+        QVERIFY(errorOf(node.survey(u"drbdadm"_s, 10)).contains(u"drbdadm sh-resources"));
+    }
+
+    void anUnreadableFileIsNotAMissingOne_data()
+    {
+        QTest::addColumn<QString>("platform");
+        QTest::addColumn<QByteArray>("path");
+        QTest::newRow("corosync.conf") << u"debian"_s << "etc/corosync/corosync.conf"_ba;
+        QTest::newRow("cib.xml") << u"debian"_s << "var/lib/pacemaker/cib/cib.xml"_ba;
+        QTest::newRow("cluster.conf") << u"pve3"_s << "etc/pve/cluster.conf"_ba;
+        QTest::newRow("resources.cfg") << u"pve"_s << "etc/pve/ha/resources.cfg"_ba;
+    }
+    void anUnreadableFileIsNotAMissingOne()
+    {
+        QFETCH(const QString, platform);
+        QFETCH(const QByteArray, path);
+        const SurveyedFolder node(platform);
+        node.write(path + "/entry", {}); // not even root can read a folder as a file
+        QVERIFY(errorOf(node.survey()).contains(QString::fromUtf8(path).section(u'/', -1)));
+    }
+
+    void aSilentFencerLeavesOnlyFencingUnknown()
+    {
+        QVERIFY(!SurveyedFolder().survey().value().has("fences-peer-unread"));
+        for (const int status : {102, 124}) {
+            const MachineSurvey surveyed
+                = SurveyedFolder().survey(u"stonith_admin"_s, status).value();
+            SetupState state = SetupSample::state("complete");
+            for (const QString &fact : {u"fences-peer"_s, u"fences-peer-unread"_s})
+                state.surveys[SetupSample::n1].facts[fact] = surveyed.facts[fact];
+            const StageReport fencing = checkStage(*stageNamed(u"fencing"_s), state);
+            QCOMPARE(fencing.state, StageState::Unknown);
+            QCOMPARE(fencing.findings.value(0).id, u"setup.fence.unread"_s);
+            QCOMPARE(checkStage(*stageNamed(u"cluster"_s), state).state, StageState::Done);
+        }
+    }
+
+    void aMissingOrEmptyLvmConfIsReported()
+    {
+        const SurveyedFolder node;
+        QVERIFY(node.survey().value().has("lvm-conf-unread"));
+        node.write("etc/lvm/lvm.conf", {});
+        QVERIFY(node.survey().value().has("lvm-conf-unread"));
+        node.write("etc/lvm/lvm.conf", "devices {\n}\n");
+        QVERIFY(!node.survey().value().has("lvm-conf-unread"));
+    }
+};
+
+BINOME_TEST(TstUnreadSurvey)
+#include "tst_unreadsurvey.moc"
