@@ -32,9 +32,10 @@ requirements()
     done
 }
 
+# A library that is installed for several architectures has one line for each.
 installed()
 {
-    [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]
+    grep -qx installed < <(dpkg-query -W -f '${db:Status-Status}\n' "$1" 2>/dev/null)
 }
 
 any_installed()

@@ -59,7 +59,7 @@ fresh_machine()
         case $3 in
         *binary:Package*) sed "s/$/ installed/" "$work/installed" ;;
         *Priority*) echo optional ;;
-        *) grep -qx "$4" "$work/installed" && echo installed ;;
+        *) for _ in $(grep -x "$4" "$work/installed"); do printf "installed${3#*\}}"; done ;;
         esac'
     stand_in dpkg 'echo "/lib/systemd/system/$2.service"'
     stand_in update-rc.d 'exit 0'
@@ -75,6 +75,9 @@ fresh_machine
 packages missing run
 check "missing packages are listed with their alternatives" equals "$(tr '\n' ' ' <"$work/output")" "daemon first|second "
 check "packages for other purposes are ignored" output_lacks checker
+printf '%s\n' daemon daemon >>"$work/installed"
+packages missing run
+check "a package that is installed for two architectures is not missing" output_lacks daemon
 
 fresh_machine
 packages install run
