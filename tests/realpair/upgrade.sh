@@ -4,12 +4,30 @@
 #
 # upgrade.sh OLD_PACKAGES NEW_PACKAGES: upgrades the console and its running watcher from one folder of Debian 12
 # packages to the other. The old release builds the cluster, accepts a risk and leaves an update unfinished.
-# The packages are installed on qs. CI does not run this, because it has no packages of the previous release.
+# The packages are installed on qs. These machines have no ZFS, so the unpacked programs first hand over a saved ZFS
+# copy on the Office training cluster. CI does not run this, because it has no packages of the previous release.
 # shellcheck source-path=SCRIPTDIR source=baremachines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/baremachines.sh"
 
+# debs_in FOLDER PACKAGE...: deb.sh writes a tilde before the distribution, and installer/release a hyphen.
+debs_in()
+{
+    local package
+    for package in "${@:2}"; do ls "$1/$package"_*[~-]debian12_amd64.deb; done
+}
+
+hand_over_saved_copy()
+(
+    unpacked=$(mktemp -d) tests=$(dirname "$(readlink -f "$0")")/..
+    trap 'rm -rf "$unpacked"' EXIT
+    dpkg-deb -x "$(debs_in "$1" binome-cli)" "$unpacked/old"
+    for package in binome-cli binome-lab; do dpkg-deb -x "$(debs_in "$2" "$package")" "$unpacked/new"; done
+    BINOME_OLD_PROGRAMS=$unpacked/old/usr/bin bash "$tests/smoke/tst_office.sh" "$tests/.." "$unpacked/new/usr/bin" upgrade
+)
+
 if [ "${3:-}" != inside ]; then
     [ $# = 2 ] || { say "usage: upgrade.sh OLD_PACKAGES NEW_PACKAGES" >&2 && exit 64; }
+    hand_over_saved_copy "$1" "$2"
     with_bare_machines "$(readlink -f "$0")" "$(readlink -f "$1")" "$(readlink -f "$2")" inside
     exit
 fi
@@ -28,7 +46,8 @@ ctl() { on_console binomectl "$1" bare "${@:2}" --lang en 2>&1; }
 # install_release FOLDER: with the command of the manual. The dependencies come from this computer's mirror.
 install_release()
 {
-    local debs=("$1"/binome{,-cli}_*~debian12_*.deb) downloads=$world/downloads
+    local debs downloads=$world/downloads
+    mapfile -t debs < <(debs_in "$1" binome binome-cli)
     mkdir -p "$downloads/partial"
     apt -o Dir::State::status="$world/qs/root/var/lib/dpkg/status" -o Dir::Cache::archives="$downloads" \
         -o Dir::Cache::pkgcache= -o APT::Sandbox::User=root \

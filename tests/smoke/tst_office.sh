@@ -78,6 +78,74 @@ scene_failure()
     expect fails printed 'vm-103-disk-0'
 }
 
+# The names and GUIDs of the saved snapshots, read from node2 without binomectl.
+saved_on_node2()
+{
+    local node
+    node=$(python3 -c 'import json, sys
+print(*("ssh://root@%(address)s:%(port)s" % m for m in json.load(sys.stdin)["machines"] if m["name"] == "node2"))' < <(lab status --json))
+    ssh -F /dev/null -i "$work/lab/id_ed25519" -o UserKnownHostsFile="$work/lab/known_hosts" -o BatchMode=yes "$node" \
+        zfs list -Hp -t snapshot -o name,guid -r rpool/data | sed -n '\|/binome-saved/|p'
+}
+
+# replace_watcher PROGRAMS: waits until that watcher reports the saved copy. Without PROGRAMS, only stops the last one.
+replace_watcher()
+{
+    [ -z "$watcher" ] || { kill "$watcher" && expect wait "$watcher"; }
+    watcher=
+    [ $# = 1 ] || return 0
+    rm -f "$work/metrics"
+    printf '{"clusters": [{"profile": "lab/profile.json"}], "metrics": {"file": "%s"}}\n' "$work/metrics" >"$work/watch.json"
+    BINOME_DATA=$work/watcher "$1/binomectl" watch "$work/watch.json" 2>>"$work/watch.log" &
+    watcher=$!
+    expect eventually 'code="data.savedWrites",subject="103@node2",severity="advice"' cat "$work/metrics"
+}
+old() { bin=$BINOME_OLD_PROGRAMS "$@"; }
+
+# BINOME_OLD_PROGRAMS is the folder of the previous release's binomectl.
+scene_upgrade()
+{
+    local saved copy
+    local -x BINOME_DATA=$work/upgraded
+    behaviour "the old release accepts a risk, and saves the last writes of a failed node"
+    expect passes old ctl problems accept failover.designRisk:node-network:node1 --reason "one switch"
+    lab power-off node2
+    runs 103 node1
+    old act node restore node2
+    saved=$(saved_on_node2)
+    copy=$(grep -oE '^[^@]*-vm-103-disk-0' <<<"$saved")
+    expect [ -n "$copy" ]
+    replace_watcher "$BINOME_OLD_PROGRAMS"
+
+    behaviour "the new release and its watcher find the copy, the acceptance and the audit log"
+    replace_watcher "$bin"
+    expect not printed '^binome_incident_open'
+    expect passes ctl split-brain
+    expect printed "$copy"
+    expect passes ctl risk
+    expect printed 'node-network:node1 is accepted'
+    expect passes ctl journal
+    expect printed 'Restore redundancy'
+    is_healthy
+    expect [ "$(saved_on_node2)" = "$saved" ]
+
+    behaviour "the old copy does not pass for one of newer writes, and stays beside the new one"
+    act migrate 103
+    runs 103 node2
+    lab power-off node2
+    runs 103 node1
+    act node restore node2
+    expect passes saved_on_node2
+    expect printed "^$copy@"
+    expect [ "$(grep -c vm-103-disk-0 "$work/output")" = 2 ]
+
+    behaviour "the new release discards both"
+    act guest discard-writes 103 --confirm 103
+    expect passes saved_on_node2
+    expect not printed vm-103-disk-0
+    replace_watcher
+}
+
 scene_drills()
 {
     behaviour "each drill ends with both nodes in service"
@@ -112,7 +180,8 @@ scene_configuration()
     expect grep -q 'token: 5000' "$work/lab/nodes/node2/etc/corosync/corosync.conf"
 }
 
-trap 'lab down >/dev/null; rm -rf "$work"' EXIT
+watcher=
+trap 'replace_watcher; lab down >/dev/null; rm -rf "$work"' EXIT
 lab up --office --speed 10 >/dev/null || exit
 behaviour "the cluster starts healthy"
 is_healthy
