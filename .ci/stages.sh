@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=bash
 #
-# Runs the stages of .ci/run, some of them in parallel. The first failure stops the others. On exit,
-# prints a table of the stages.
+# Runs the stages of .ci/run, or of the script that $stages_of names, some of them in parallel. The first failure stops
+# the others. On exit, prints a table of the stages.
 
 stage_files=$(mktemp -d)
 declare -A stage_process=() # process IDs of the stages that have not been collected
@@ -88,7 +88,7 @@ end_stages()
         cat "$stage_files/table"
         row total "$SECONDS" ""
     fi
-    [ -z "${failed_stage:-}" ] || say ".ci/run: FAILED in the stage \"$failed_stage\"" >&2
+    [ -z "${failed_stage:-}" ] || say "${stages_of:-.ci/run}: FAILED in the stage \"$failed_stage\"" >&2
     rm -rf "$stage_files"
 }
 trap end_stages EXIT

@@ -14,8 +14,8 @@ function(binome_require_version compiler found required)
     endif()
 endfunction()
 
-# Debian's only cross compiler for Windows is older.
-if(WIN32)
+# Debian's cross compilers, for Windows and for arm64, are older.
+if(WIN32 OR CMAKE_CROSSCOMPILING)
     return()
 endif()
 

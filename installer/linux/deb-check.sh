@@ -6,12 +6,16 @@
 # --variant=minbase SUITE ROOT). Run it as root. It runs the programs as an unprivileged user on a training cluster,
 # purges the packages, and checks that the files of ROOT are unchanged. Screenshots go to PICTURES. The programs run in
 # private network and PID namespaces. The libraries stay installed in ROOT.
+# binome-cli may be for arm64, and then comes without binome. ROOT gets that architecture's libraries, and an emulator.
 set -Eeuo pipefail
 
 root=$(realpath "${1:?usage: deb-check.sh ROOT PICTURES DEB...}") pictures=$(realpath -m "$2")
 shift 2
 debs=()
 for deb; do [[ $deb == *-dbgsym_* ]] || debs+=("$deb"); done # deb.sh puts the debug symbols in the same folder
+emulator=
+for deb in "${debs[@]}"; do [ "$(dpkg-deb -f "$deb" Architecture)" != arm64 ] || emulator=qemu-aarch64; done
+installer=$(dirname "${BASH_SOURCE[0]}")/..
 work=$(mktemp -d)
 test_user=binome-check
 trap 'rm -rf "$work" "$root/var/tmp/binome-check" "$root/usr/sbin/policy-rc.d"' EXIT
@@ -44,18 +48,41 @@ files()
         -o -path ./var/cache -o -path ./var/log -o -path ./var/lib/apt -o -path "./home/$test_user" \) -prune -o -print | sort)
 }
 
+satisfy()
+{
+    inside apt-get -qq -y --no-install-recommends satisfy "$@" >>"$work/apt.log" 2>&1 \
+        || { tail "$work/apt.log" && fail "cannot install $1"; }
+}
+
+satisfy_packages_of()
+{
+    local deb
+    for deb in "${debs[@]}"; do
+        [ "$(dpkg-deb -f "$deb" Architecture)" = "$1" ] || continue
+        # binome-cli is in no repository; install_packages installs it.
+        satisfy "$(dpkg-deb -f "$deb" Depends | sed -E 's/binome-cli \([^)]*\), //')" --host-architecture "$1"
+    done
+}
+
+install_arm64_dependencies()
+{
+    # The emulator is called by name. This package, unlike qemu-user-binfmt, registers nothing in the kernel.
+    satisfy qemu-user
+    # libopenipmi0 cannot be installed for two architectures, so apt removes the simulator of the training cluster's
+    # BMCs. Its files are put back.
+    inside sh -c 'dpkg -L openipmi libopenipmi0 | tar -c --no-recursion --absolute-names --files-from -' >"$work/simulator.tar"
+    satisfy_packages_of arm64
+    inside tar -x --skip-old-files --absolute-names <"$work/simulator.tar"
+}
+
 install_dependencies()
 {
-    local deb depends
     printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" # no service is started
     chmod +x "$root/usr/sbin/policy-rc.d"
+    [ -z "$emulator" ] || inside dpkg --add-architecture arm64
     inside apt-get -qq update
-    for deb in "${debs[@]}"; do
-        # binome-cli is in no repository; install_packages installs it.
-        depends=$(dpkg-deb -f "$deb" Depends | sed -E 's/binome-cli \([^)]*\), //')
-        inside apt-get -qq -y --no-install-recommends satisfy "$depends" >>"$work/apt.log" 2>&1 \
-            || { tail "$work/apt.log" && fail "cannot install the dependencies of $deb"; }
-    done
+    satisfy_packages_of "$(inside dpkg --print-architecture)"
+    [ -z "$emulator" ] || install_arm64_dependencies
     inside id "$test_user" >/dev/null 2>&1 || inside useradd --create-home --shell /bin/bash "$test_user"
 }
 
@@ -63,30 +90,38 @@ install_packages()
 {
     mkdir -p "$root/var/tmp/binome-check"
     cp "${debs[@]}" "$root/var/tmp/binome-check/"
-    inside sh -c 'dpkg -i /var/tmp/binome-check/*.deb' >"$work/dpkg.log" 2>&1 || { cat "$work/dpkg.log" && fail "dpkg -i failed"; }
+    inside sh -c "dpkg ${emulator:+--ignore-depends=openipmi} -i /var/tmp/binome-check/*.deb" >"$work/dpkg.log" 2>&1 \
+        || { cat "$work/dpkg.log" && fail "dpkg -i failed"; }
     rm -rf "$root/var/tmp/binome-check"
     inside dpkg --audit >"$work/audit"
     [ ! -s "$work/audit" ] || { cat "$work/audit" && fail "dpkg reports problems with the installed packages"; }
 }
 
-start_programs()
+try_binomectl()
+{
+    local script binomectl=(${emulator:+"$emulator"} /usr/bin/binomectl)
+    as_user "${binomectl[@]}" --version || fail "binomectl does not start"
+    as_user "${binomectl[@]}" --lang fr --version || fail "binomectl does not start in French"
+    printf '13: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n' >"$work/drbd"
+    printf 'version: 8.3.13 (api:88/proto:86-96)\n%s\n    ns:1 nr:2 dw:3 dr:4 al:5 bm:6 lo:0 pe:0 ua:0 ap:0 ep:1 wo:b oos:0\n' \
+        "$(cat "$work/drbd")" | as_user "${binomectl[@]}" parse proc-drbd >"$work/parsed"
+    grep -q '"Primary"\|"primary"' "$work/parsed" || { cat "$work/parsed" && fail "binomectl cannot parse /proc/drbd"; }
+    for script in try-actions.sh try-watcher.sh; do
+        as_user bash -c "$(<"$installer/$script")" "$script" binome-lab "${binomectl[@]}" || fail "$script failed"
+    done
+}
+
+try_window()
 {
     local count
     as_user binome --version || fail "binome does not start"
-    as_user binomectl --version || fail "binomectl does not start"
-    printf '13: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----\n' >"$work/drbd"
-    printf 'version: 8.3.13 (api:88/proto:86-96)\n%s\n    ns:1 nr:2 dw:3 dr:4 al:5 bm:6 lo:0 pe:0 ua:0 ap:0 ep:1 wo:b oos:0\n' \
-        "$(cat "$work/drbd")" | as_user binomectl parse proc-drbd >"$work/parsed"
-    grep -q '"Primary"\|"primary"' "$work/parsed" || { cat "$work/parsed" && fail "binomectl cannot parse /proc/drbd"; }
-    as_user sh -c 'cd && binomectl --lang fr --version && mkdir -p pictures && exec binome --demo --tour pictures' \
+    as_user sh -c 'cd && mkdir -p pictures && exec binome --demo --tour pictures' \
         || fail "the GUI tour failed on the training cluster"
-    as_user bash -c "$(<"$(dirname "${BASH_SOURCE[0]}")/../try-actions.sh")" try-actions.sh binome-lab binomectl \
-        || fail "the actions failed on the training cluster"
     mkdir -p "$pictures"
     cp "$root/home/$test_user"/pictures/*.png "$pictures/"
     count=$(find "$pictures" -name '*.png' | wc -l)
     [ "$count" -gt 50 ] || fail "only $count screenshots were saved"
-    say "the programs start; $count screenshots of the training cluster in $pictures"
+    say "$count screenshots of the training cluster in $pictures"
 }
 
 purge()
@@ -103,7 +138,8 @@ files >"$work/before"
 install_packages
 files >"$work/installed"
 say "$(comm -13 "$work/before" "$work/installed" | wc -l) files and folders were installed"
-start_programs
+try_binomectl
+[ -n "$emulator" ] || try_window
 purge
 files >"$work/after"
 diff "$work/before" "$work/after" || fail "the root file system differs after the purge"

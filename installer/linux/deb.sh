@@ -5,12 +5,14 @@
 # Builds the packages binome, binome-cli and binome-lab for the current distribution, in build/packages.
 #   deb.sh            build them; missing dependencies are listed, not installed
 #   deb.sh install    install missing dependencies first, as root (no service is started)
+#   deb.sh arm64      cross-compile binome-cli only, in a root that installer/downloads.sh has prepared
 #   deb.sh built BUILD_FOLDER   package an existing build, even an unoptimised one, to test the packaging
 # The tree is copied first, because Debian's tools need their folder at the top level and write next to it.
 set -Eeuo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 results=$root/build/packages
+purposes=(build package) cross=()
 
 fail()
 {
@@ -21,16 +23,21 @@ fail()
 case ${1:-} in
 install) bash "$root/installer/linux/packages.sh" install build package ;;
 '') ;;
+arm64)
+    purposes=(arm64 package)
+    export DEB_BUILD_OPTIONS="${DEB_BUILD_OPTIONS:-} nocheck"
+    cross=(--host-arch arm64 '--build-profiles=cross,pkg.binome.cli-only')
+    ;;
 built)
     BINOME_BUILT=$(cd "${2:?which build folder?}" && pwd)
     results=$root/build/packages-tried # not for release
     export BINOME_BUILT DEB_BUILD_OPTIONS=noautodbgsym
     ;;
-*) fail "usage: deb.sh [install | built BUILD_FOLDER]" ;;
+*) fail "usage: deb.sh [install | arm64 | built BUILD_FOLDER]" ;;
 esac
 
-missing=$(bash "$root/installer/linux/packages.sh" missing build package)
-[ -z "$missing" ] || fail "missing: ${missing//$'\n'/ } (run installer/linux/deb.sh install as root)"
+missing=$(bash "$root/installer/linux/packages.sh" missing "${purposes[@]}")
+[ -z "$missing" ] || fail "missing: ${missing//$'\n'/ } (as root, run installer/linux/packages.sh install ${purposes[*]})"
 
 # shellcheck disable=SC1091
 distribution=$(. /etc/os-release && printf '%s%s' "$ID" "${VERSION_ID:-}")
@@ -55,7 +62,7 @@ home_page=$(address home_page) contact=$(address contact)
 
 cd "$work/binome"
 # dpkg does not know a GCC or a CMake that is installed outside the packages. CMake checks their versions.
-dpkg-buildpackage --no-check-builddeps --build=binary --no-sign --jobs="$(nproc)"
+dpkg-buildpackage --no-check-builddeps --build=binary --no-sign --jobs="$(nproc)" "${cross[@]}"
 rm -f "$results"/*.deb
 mv "$work"/*.deb "$results"
 # Without a home page, the metainfo has no "url". Newer lintian versions warn about that, and older ones fail on a tag

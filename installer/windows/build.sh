@@ -6,6 +6,7 @@
 #   installer/windows/build.sh              toolchain, programs, installer and ZIP, in build/windows
 #   installer/windows/build.sh toolchain    only the toolchain
 #   installer/windows/build.sh check        also test the installer and the programs under Wine, on a training cluster
+#   installer/windows/build.sh try SETUP ZIP LINUX_PROGRAMS   the same tests, on files that are already built
 #   installer/windows/build.sh test         also run every test that works on Windows
 #   installer/windows/build.sh ready        only check whether the toolchain is cached (exit code 0)
 #   installer/windows/build.sh install      install the Debian packages that are needed, as root or with sudo
@@ -24,7 +25,7 @@ parts=(headers openssl libssh openipmi qtbase qcustomplot qscintilla)
 packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev ninja-build make perl tcl dpkg-dev qt6-base-dev
     qt6-base-dev-tools qt6-l10n-tools qt6-tools-dev qt6-tools-dev-tools qt6-translations-l10n libexpected-dev
     librsvg2-bin icoutils nsis zip)
-test_packages=(wine wine64 xvfb fonts-liberation)
+test_packages=(wine wine64 xvfb xauth fonts-liberation unzip)
 
 # shellcheck source=parts.sh
 . "$here/parts.sh"
@@ -144,14 +145,26 @@ try()
 }
 report_failures() { [ ${#failed[@]} = 0 ] || fail "failed: $(printf '%s; ' "${failed[@]}")"; }
 
+# try_installer SETUP ZIP: the ZIP also supplies the programs of the older installer that setup-check.sh builds.
+try_installer()
+{
+    local unpacked status=0
+    unpacked=$(mktemp -d)
+    unzip -q "$2" -d "$unpacked/zip" && cp -r "$unpacked"/zip/* "$unpacked/payload" && rm -r "$unpacked/payload/binome-data" \
+        && xvfb-run -a "$here/setup-check.sh" "$1" "$unpacked/payload" "$unpacked"/zip/* || status=$?
+    rm -rf "$unpacked"
+    return "$status"
+}
+try_on_lab() { try "the programs on a local training cluster" xvfb-run -a "$here/lab.sh" "$@"; }
+
 check_programs()
 {
     local name lab_programs=$root/build/test/bin
     [ -x "$lab_programs/binome-lab" ] || lab_programs=$root/build/asan/bin
     name=$results/binome-$(version)-windows-x86-64
-    try "the installer" xvfb-run -a "$here/setup-check.sh" "$name-setup.exe" "$results/payload" "$name"
+    try "the installer" try_installer "$name-setup.exe" "$name.zip"
     if [ -x "$lab_programs/binome-lab" ]; then
-        try "the programs on a local training cluster" xvfb-run -a "$here/lab.sh" "$lab_programs" "$name-setup.exe"
+        try_on_lab "$lab_programs" "$name-setup.exe"
     else
         echo "=== not run: the training cluster check (binome-lab is missing from build/test; installer/quickstart.sh test builds it)"
     fi
@@ -179,6 +192,13 @@ check)
     build_toolchain
     build_programs -DBUILD_TESTING=OFF
     check_programs
+    report_failures
+    ;;
+try)
+    [ $# = 4 ] || fail "usage: build.sh try SETUP ZIP LINUX_PROGRAMS"
+    check_packages "${packages[@]}" "${test_packages[@]}"
+    try "the installer" try_installer "$2" "$3"
+    try_on_lab "$4" "$2"
     report_failures
     ;;
 test)

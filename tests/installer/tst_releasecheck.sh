@@ -25,7 +25,7 @@ commit() { git -C "$work/tree" add -A && git -C "$work/tree" -c user.name=t -c u
 ready()
 {
     rm -rf "$work/tree"
-    mkdir -p "$work/tree"/{installer/linux/debian,installer/linux/rpm,resources,translations,build/packages,build/windows}
+    mkdir -p "$work/tree"/{installer/linux/debian,installer/linux/rpm,resources,translations,tests/wholestack}
     cd "$work/tree" || exit 1
     echo 'project(binome VERSION 1.2.3 DESCRIPTION "x" LANGUAGES CXX)' >CMakeLists.txt
     printf '## Unreleased\n\n## 1.2.3 - 2026-01-02\n\n* A thing.\n' >CHANGELOG.md
@@ -37,17 +37,22 @@ ready()
     printf 'home_page=https://example.org\ncontact=a@example.org\nkey=0123\n' >installer/project.conf
     echo '{"code": "m1", "text": "One"}' >translations/messages.jsonl
     echo 'm1 0123abcd' >translations/released-messages.txt
-    touch build/packages/binome{,-cli,-lab}_1.2.3~debian{12,13}_amd64.deb
-    touch build/windows/binome-1.2.3-windows-x86-64{-setup.exe,.zip}
     git init -q . && commit
-    echo "setup $(git rev-parse HEAD)" >build/whole-stack.passed
+    pass_scene setup && commit
 }
-accepted() { "$script" >"$work/said" || wrong "$1: refused: $(grep ^FAIL "$work/said")"; }
+pass_scene() { echo "$1 $("$script" --fingerprint)" >>tests/wholestack/passed.txt; }
+every_download()
+{
+    rm -rf "$work/downloads" && mkdir "$work/downloads" && cd "$work/downloads" || exit 1
+    truncate -s 1M binome{,-cli,-lab}_1.2.3-debian{12,13}_amd64.deb binome-cli_1.2.3-debian{12,13}_arm64.deb \
+        binome-1.2.3{-windows-x86-64{-setup.exe,.zip},.tar.gz}
+}
+accepted() { "$script" "${@:2}" >"$work/said" || wrong "$1: refused: $(grep ^FAIL "$work/said")"; }
 change() { mkdir -p "${1%/*}" && echo x >"$1" && commit; }
 refused()
 {
     local output
-    if output=$("$script"); then wrong "$1: passed"; fi
+    if output=$("$script" "${@:3}"); then wrong "$1: passed"; fi
     [ "$(grep -c '^FAIL' <<<"$output")" = 1 ] || wrong "$1: not the one thing: $output"
     grep -q "^FAIL.*$2" <<<"$output" || wrong "$1: not named: $output"
 }
@@ -79,23 +84,23 @@ accepted "this commit has an annotated tag"
 ready; sed -i 's/^\(contact\|key\)=.*/\1=/' installer/project.conf; commit
 accepted "two addresses are unset"
 [ "$(awk '$1 == "unset" { printf "%s ", $2 }' "$work/said")" = "contact key " ] || wrong "the unset addresses are not named"
-ready; truncate -s 9M build/packages/binome_1.2.3~debian13_amd64.deb
-refused "the console grew too large" "below 8 MiB"
-ready; truncate -s 46M build/windows/*-setup.exe
-refused "the installer grew too large" "below 45 MiB"
-ready; rm build/packages/binome-cli_*debian12*.deb
-refused "a package is missing" "no .deb of binome-cli 1.2.3 for debian12"
-ready; mv build/packages/binome_1.2.{3,2}~debian13_amd64.deb
-refused "a package is an older one" "no .deb of binome 1.2.3 for debian13"
+ready; git tag v1.3.0
+refused "the tag names another version" "tag of another version"
 ready; echo '{"code": "m2", "text": "Two"}' >>translations/messages.jsonl; commit
 refused "a stored message is not protected" "released-messages.txt"
-ready; mv build/windows/binome-1.2.{3,2}-windows-x86-64-setup.exe
-refused "the installer is an older one" "no installer for Windows"
-ready; rm build/windows/*.zip
-refused "the portable version is missing" "no ZIP for Windows"
-ready; rm build/packages/binome-lab_*debian13*.deb
-refused "the training cluster is missing" "no .deb of binome-lab 1.2.3 for debian13"
-ready; rm build/whole-stack.passed
+
+every_download
+accepted "every download is there" .
+for file in *; do
+    every_download; mv "$file" "${file/1.2.3/1.2.2}"
+    refused "$file is an older one" "$file is missing" .
+done
+every_download; truncate -s 9M binome_1.2.3-debian13_amd64.deb
+refused "the console grew too large" "below 8 MiB" .
+every_download; truncate -s 46M ./*-setup.exe
+refused "the installer grew too large" "below 45 MiB" .
+
+ready; rm tests/wholestack/passed.txt; commit
 refused "the whole stack has not run" "wholestack"
 for file in core/{action/engine,plan,stack/pacemaker,setup,transport,bmc,clusterconf}/new.cpp core/base/command.cpp \
     resources/node/new.sh tests/wholestack/scenes.sh; do
@@ -107,7 +112,11 @@ for file in core/{report,incidents,watch,ctl/output,parse,model/health}/new.cpp 
     change "$file"
     accepted "$file changed, which does not act on nodes"
 done
-ready; sed -i 's/$/-dirty/' build/whole-stack.passed
+ready; change core/plan/new.cpp; pass_scene migrate; commit
+refused "only the last scene ran on this code" "wholestack"
+ready; echo x >tests/wholestack/scenes.sh; pass_scene migrate; rm tests/wholestack/scenes.sh; commit
 refused "the whole stack ran on uncommitted code" "wholestack"
+ready; rm -rf .git; git init -q .; commit
+accepted "the same code has another history"
 
 exit "$((failures > 0))"

@@ -100,7 +100,8 @@ world)
     [ -x "$1/binomectl" ] || { say "$1/binomectl does not exist" && exit 64; }
     if [ "${2:-}" = pairs ]; then run_pairs "$1" "${@:3}"; else run_scenes "$@"; fi
     if [ $# = 1 ]; then
-        install -D -m 644 "$state/passed" "$root/build/whole-stack.passed" # for installer/release-check
+        install -m 644 "$state/passed" "$root/tests/wholestack/passed.txt"
+        say "Commit tests/wholestack/passed.txt, which installer/release-check reads."
         remove
     fi
     ;;

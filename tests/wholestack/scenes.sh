@@ -263,13 +263,13 @@ for scene in "${scenes[@]}"; do
     [[ " ${all_scenes[*]} ${all_pairs[*]} " == *" $scene "* ]] \
         || { say "unknown scene $scene; use: ${all_scenes[*]} ${all_pairs[*]}" && exit 64; }
 done
-commit=$(git -C "${self%/*}" describe --always --dirty --exclude='*' 2>/dev/null || say unknown)
+code=$("${self%/*}/../../installer/release-check" --fingerprint 2>/dev/null || say unknown)
 for scene in "${scenes[@]}"; do
     began=$SECONDS first_event=$(($(wc -l <"$state/events") + 1)) accepted_loss='' ends_degraded=''
     remember_boots
     "scene_$scene"
     if [ "$scene" = stop ] || [ -n "$ends_degraded" ]; then has_lost_only_accepted_writes; else judge; fi
     stop_observers
-    say "$scene $commit" >>"$state/passed"
+    say "$scene $code" >>"$state/passed"
     say "PASS   : $scene, $((SECONDS - began)) s"
 done
