@@ -66,11 +66,14 @@ satisfy_packages_of()
 
 install_arm64_dependencies()
 {
+    local library
     # The emulator is called by name. This package, unlike qemu-user-binfmt, registers nothing in the kernel.
     satisfy qemu-user
     # libopenipmi0 cannot be installed for two architectures, so apt removes the simulator of the training cluster's
     # BMCs. Its files are put back.
-    inside sh -c 'dpkg -L openipmi libopenipmi0 | tar -c --no-recursion --absolute-names --files-from -' >"$work/simulator.tar"
+    library=$(inside dpkg -S '*/libOpenIPMI.so.0') # its package has another name in Debian 13
+    inside dpkg -L openipmi "${library%%: *}" | grep ^/ \
+        | inside tar -c --no-recursion --absolute-names --files-from - >"$work/simulator.tar"
     satisfy_packages_of arm64
     inside tar -x --skip-old-files --absolute-names <"$work/simulator.tar"
 }
