@@ -10,10 +10,9 @@
 #include "core/incidents/incidentidentity.h"
 #include "core/incidents/incidentrecovery.h"
 #include "core/incidents/incidentsummary.h"
+#include "core/incidents/incidenttimeline.h"
 #include "core/incidents/newerwritesfate.h"
 #include "core/incidents/observedlossestext.h"
-#include "core/incidents/predictedoutage.h"
-#include "core/incidents/replicarestarts.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/affectednode.h"
@@ -39,11 +38,7 @@ constexpr qint64 fenceTakesEffectWithin = 60;
 constexpr qint64 volumesAreListedWithin = 70; // seconds; one period of the probe
 constexpr qint64 handoverEndsWithin = 300; // time to move the guests of a node that left cleanly
 constexpr qint64 outageLeadTime = 15;
-constexpr qint64 failureIsNoticedWithin = 180;
 constexpr qint64 replicationCatchesUpWithin = 600;
-
-constexpr qsizetype maxEventsPerIncident = 300;
-constexpr qsizetype maxEntriesPerIncident = 400; // the remaining entries are reserved for actions
 
 Message titleOf(const IncidentCondition &condition, const ClusterView &view)
 {
@@ -117,7 +112,7 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
                .title = titleOf(condition, moment.view),
                .before = std::move(before),
                .during = incidentTopologyOf(moment.view, moment.now)},
-      m_term(condition, from), m_openedAt(moment.now), m_predictions(std::move(predictions))
+      m_term(condition, from), m_openedAt(moment.now), m_outages(std::move(predictions))
 {
     setCause(condition, moment);
     if (const JournalEntry *action = findPlannedActionFor(moment.actions, condition, from)) {
@@ -137,13 +132,8 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
 }
 
 TrackedIncident::TrackedIncident(IncidentRecord stored)
-    : m_record(std::move(stored)), m_published(m_record), m_term(m_record),
-      m_restartsWithCurrentData(m_record.outages.isEmpty())
+    : m_record(std::move(stored)), m_published(m_record), m_term(m_record), m_outages(m_record)
 {
-    for (const IncidentOutage &outage : std::as_const(m_record.outages)) {
-        if (!outage.until.isValid())
-            m_down << outage.guest;
-    }
     interrupt();
 }
 
@@ -214,7 +204,7 @@ void TrackedIncident::observe(const IncidentCondition &condition, const TrackedM
     m_nodeWasUnreachable = m_nodeWasUnreachable || !isMachineReachable(node);
     m_nodeHadLeft = m_nodeHadLeft || isDroppedByPeer(node, snapshot);
     noteProblem(condition, moment);
-    noteDataAtRisk(condition);
+    m_dataLoss.noteRisk(m_record, condition);
 }
 
 void TrackedIncident::escalate(const IncidentCondition &condition, const TrackedMoment &moment)
@@ -264,7 +254,7 @@ void TrackedIncident::markUnplannedIfOverdue(const IncidentCondition &condition,
                 = Message::tr("%1 is still offline, and this action did not complete: %2",
                               {m_record.subject, MessageList{m_term.actionTitle()}});
     }
-    if (ruling != Forgotten && m_record.type == IncidentType::NodeFailure && !m_down.isEmpty())
+    if (ruling != Forgotten && m_record.type == IncidentType::NodeFailure && hasGuestsDown())
         m_record.severity = VerdictState::Bad;
 }
 
@@ -296,41 +286,29 @@ void TrackedIncident::endAsAccepted(const TrackedMoment &moment)
     for (const Problem &problem : moment.view.health.problems) {
         if (!problem.acceptance || !m_record.problems.contains(problem.id()))
             continue;
-        append({.at = moment.now,
-                .actor = Actor::Person,
-                .text = Message::tr("Accepted: %1", {MessageList{problem.title}}),
-                .source = problem.acceptance->author,
-                .quote = problem.acceptance->reason});
+        insertEntry(m_record,
+                    {.at = moment.now,
+                     .actor = Actor::Person,
+                     .text = Message::tr("Accepted: %1", {MessageList{problem.title}}),
+                     .source = problem.acceptance->author,
+                     .quote = problem.acceptance->reason});
         m_record.acknowledgement = IncidentNote{problem.acceptance->at, problem.acceptance->author,
                                                 problem.acceptance->reason};
     }
     m_record.until = std::max(moment.now, m_record.from);
 }
 
-void TrackedIncident::noteDataAtRisk(const IncidentCondition &condition)
-{
-    if (condition.dataAtRisk.isEmpty() || m_record.dataLossIsObserved)
-        return;
-    m_dataAtRisk = condition.dataAtRisk;
-    if (m_record.dataLoss == DataLoss::None)
-        m_record.dataLoss = DataLoss::Unknown;
-    const bool becomesCertain
-        = condition.losesData && !std::exchange(m_wasWrittenOnBothSides, true);
-    if (becomesCertain || m_record.dataLossDetail.isEmpty())
-        m_record.dataLossDetail = m_dataAtRisk;
-}
-
 void TrackedIncident::interrupt()
 {
     if (m_state == State::Observed)
         m_state = State::Interrupted;
-    m_unobserved = m_down;
+    m_outages.interrupt();
 }
 
 void TrackedIncident::noteMonitoringStopped(const QDateTime &now)
 {
     if (m_state == State::Observed)
-        append(monitoringStoppedEntry(now));
+        insertEntry(m_record, monitoringStoppedEntry(now));
 }
 
 void TrackedIncident::checkRecovery(const TrackedMoment &moment)
@@ -358,11 +336,11 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
             return;
     }
     if (m_state == State::Interrupted) {
-        m_isLingering = missesGuest(moment.view);
+        m_isLingering = m_outages.missesGuest(m_record, moment.view);
         if (m_isLingering)
             return;
         const QDateTime lastSeen = lastActivityOf(m_record);
-        append(unobservedEndEntry(lastSeen, m_recoveredAt));
+        insertEntry(m_record, unobservedEndEntry(lastSeen, m_recoveredAt));
         finish(lastSeen, moment);
         return;
     }
@@ -375,25 +353,14 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
         || (std::max(m_aftermathSeenAt, m_observedAt).secsTo(moment.now) < volumesAreListedWithin
             && awaitsFateOfNewerWrites(m_record, *moment.view.snapshot)))
         return;
-    if (!isClusterResuming(m_record, m_down, moment.view)
+    if (!isClusterResuming(m_record, m_outages.down(), moment.view)
         || moment.now >= guestStartDeadline(m_record, m_recoveredAt, kindOf(*moment.view.snapshot)))
         endIfGuestsRun(moment);
 }
 
-bool TrackedIncident::missesGuest(const ClusterView &view) const
-{
-    const auto isAboutOutage = [this](const Problem &problem) {
-        return problem.verdict == VerdictKind::Service && !problem.acceptance
-            && (problem.kind == ProblemKind::ServiceUnknown
-                || (problem.guest > 0 && m_down.contains(problem.subject)));
-    };
-    return !m_record.planned && !m_down.isEmpty()
-        && std::ranges::any_of(view.health.problems, isAboutOutage);
-}
-
 void TrackedIncident::endIfGuestsRun(const TrackedMoment &moment)
 {
-    m_isLingering = missesGuest(moment.view);
+    m_isLingering = m_outages.missesGuest(m_record, moment.view);
     if (m_isLingering)
         m_record.nextStep = {};
     else
@@ -412,85 +379,25 @@ void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment
     m_isLingering = false;
     m_record.after = incidentTopologyOf(moment.view, moment.now);
     m_record.nextStep = {};
-    m_predictions.clear();
-    determineDataLoss(moment);
+    m_outages.forgetPredictions();
+    using enum TrackedDataLoss::Observation;
+    m_dataLoss.conclude(m_record, m_outages, moment.actions,
+                        m_state == State::Interrupted ? Interrupted : Continuous);
     for (const TimelineEntry &entry :
          fateOfNewerWritesEntries(m_record, *moment.view.snapshot, moment.now)) {
-        append(entry);
-        describeDataLoss();
+        insertEntry(m_record, entry);
+        m_dataLoss.describe(m_record);
     }
     noteUnseenFailovers(m_record, moment.view);
 }
 
-void TrackedIncident::determineDataLoss(const TrackedMoment &moment)
-{
-    if (m_record.dataLossIsObserved)
-        return;
-    if (!m_dataAtRisk.isEmpty())
-        m_record.dataLossDetail = m_dataAtRisk;
-    if (m_record.type == IncidentType::SplitBrain) {
-        if (setDataLossFromRepair(m_record, moment.actions))
-            return;
-        if (m_repair.sawRepair())
-            m_record.dataLossDetail = Message::tr("The audit log of the console that ran the "
-                                                  "repair shows what was saved and restored.");
-        else if (m_wasWrittenOnBothSides && m_state != State::Interrupted)
-            m_record.dataLoss = DataLoss::Some;
-        return;
-    }
-    const bool wasFullyObserved = m_state != State::Interrupted && m_record.before.at.isValid();
-    const bool mayLoseData = !m_record.dataLossDetail.isEmpty() || !m_restartsWithCurrentData
-        || m_record.type == IncidentType::ClusterUnreachable
-        || m_record.type == IncidentType::Problem;
-    if (m_record.dataLoss == DataLoss::Unknown && wasFullyObserved && !mayLoseData)
-        m_record.dataLoss = DataLoss::None;
-}
-
 // ---- the timeline
-
-void TrackedIncident::append(const TimelineEntry &entry)
-{
-    const auto place
-        = std::ranges::upper_bound(m_record.timeline, entry.at, {}, &TimelineEntry::at);
-    m_record.timeline.insert(place, entry);
-}
-
-bool TrackedIncident::concerns(const Event &event) const
-{
-    switch (familyOf(m_record.type)) {
-    case IncidentFamily::QuorumServer:
-        return event.kind == EventKind::Quorum || event.machine.text() == m_record.subject;
-    case IncidentFamily::Replication:
-        return event.kind == EventKind::Replication || event.kind == EventKind::Link;
-    case IncidentFamily::Guest:
-    case IncidentFamily::GuestRunsTwice:
-        return event.subject == QString::number(m_guest);
-    case IncidentFamily::Unreachable:
-        return event.kind == EventKind::Contact || event.kind == EventKind::Power;
-    case IncidentFamily::Problem:
-        return m_guest > 0 ? event.subject == QString::number(m_guest)
-                           : event.kind == EventKind::Contact || event.kind == EventKind::Link
-                || event.kind == EventKind::Power;
-    case IncidentFamily::Membership:
-    case IncidentFamily::Failover:
-    case IncidentFamily::Maintenance:
-        break;
-    }
-    return true;
-}
 
 void TrackedIncident::addEvent(const TimedEvent &event, const TrackedMoment &moment)
 {
     // After an interruption, an event does not show that the incident is still in progress.
-    if (m_state == State::Interrupted || isSummaryEvent(event.event) || !concerns(event.event)
-        || m_record.timeline.size() >= maxEventsPerIncident)
-        return;
-    TimelineEntry entry = timelineEntryOf(event.event, event.at);
-    const EvidenceRef &evidence = event.event.evidence;
-    // The output is quoted only for a current event, as it may have changed since an older one.
-    if (moment.output && evidence.firstLine > 0 && event.at == moment.now)
-        entry.quote = evidenceExcerpt(moment.output(evidence), evidence);
-    append(entry);
+    if (m_state != State::Interrupted)
+        insertEvent(m_record, m_guest, event, moment);
 }
 
 void TrackedIncident::addActions(const QList<JournalEntry> &actions)
@@ -500,13 +407,8 @@ void TrackedIncident::addActions(const QList<JournalEntry> &actions)
     for (const JournalEntry &action : actions) {
         const bool isDuring
             = action.at >= m_record.from && (isOpen() || action.at <= m_record.until);
-        if (!isDuring && action.id != m_plannedBy)
-            continue;
-        for (const TimelineEntry &entry : timelineOf(action)) {
-            if (m_record.timeline.size() < maxEntriesPerIncident
-                && !m_record.timeline.contains(entry))
-                append(entry);
-        }
+        if (isDuring || action.id == m_plannedBy)
+            insertAction(m_record, action);
     }
     // The restore may end after its guest runs, and so after the incident.
     if (!isOpen() && m_record.type == IncidentType::SplitBrain)
@@ -520,10 +422,12 @@ void TrackedIncident::join(const IncidentCondition &condition, const TrackedMome
     m_record.problems << condition.problem;
     m_record.title = message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"),
                              {MessageList{m_firstTitle}}, int(m_record.problems.size()) - 1);
-    if (m_record.timeline.size() < maxEventsPerIncident)
-        append({.at = moment.now,
-                .text = Message::tr(
-                    "%1: %2", {MessageList{condition.title}, MessageList{condition.cause.text}})});
+    if (hasRoomForEvent(m_record))
+        insertEntry(
+            m_record,
+            {.at = moment.now,
+             .text = Message::tr(
+                 "%1: %2", {MessageList{condition.title}, MessageList{condition.cause.text}})});
 }
 
 // ---- the outages of the guests
@@ -553,136 +457,54 @@ bool TrackedIncident::isCauseOf(const GuestOutage &outage, const TrackedMoment &
 
 void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &moment)
 {
-    IncidentOutage added{.guest = shortGuestName(outage.guest, outage.name),
-                         .from = outage.from,
-                         .until = outage.until};
-    const auto isKnown = [&added](const IncidentOutage &known) {
-        return known.guest == added.guest && (known.from >= added.from || known.until > added.from);
-    };
-    if (m_down.contains(added.guest) || firstOf(m_record.outages, isKnown))
+    IncidentOutage *added = m_outages.add(m_record, outage, moment);
+    if (!added)
         return;
-    noteGuestName(m_record, outage.guest, outage.name);
-    if (outage.from.secsTo(moment.now) > failureIsNoticedWithin)
-        added.fromBasis = TimeBasis::Inferred; // at that time, only the connection may have failed
     if (m_record.type == IncidentType::GuestFailure && outage.guest == m_guest && !m_record.planned
         && hasFailedUnnoticed(m_guest, moment.view))
-        added.fromBasis = TimeBasis::Inferred;
-    const GuestView *current = guestOf(moment.view, outage.guest);
-    const bool restarts = !current || !current->isSuspended;
-    const Prediction *prediction = restarts && familyOf(m_record.type) == IncidentFamily::Membership
-        ? predictionForLossOf(m_predictions, outage.host)
-        : nullptr;
-    const GuestFate *fate
-        = prediction ? firstWith(prediction->guests, &GuestFate::id, outage.guest) : nullptr;
-    if (const auto range = prediction ? predictedOutage(*prediction, outage.guest) : std::nullopt) {
-        added.predicted = range->most;
-        added.predictedLeast = range->least;
-    }
-    if (fate && fate->fate == Fate::RestartsOnOldData && !m_record.dataLossIsObserved) {
-        // On DRBD, the guest may yet restart on its own node. addLoss() has the outcome.
-        m_record.dataLoss = moment.view.replication.isEmpty() ? DataLoss::Some : DataLoss::Unknown;
-        m_record.dataLossDetail
-            = Message::tr("%1: %2", {guestTitle(m_record, added.guest), MessageList{fate->why}});
-    }
-    if (restarts && (!fate || (fate->fate != Fate::Restarts && fate->fate != Fate::Unprotected)))
-        m_restartsWithCurrentData = false;
-    if (!added.until.isValid()) {
-        m_down << added.guest;
-        m_replicas.recordGuestDown(outage.guest, outage.host);
-        // The node was meant to go down, but not with this guest. Entries of 1.0 list no guests.
-        const JournalEntry *action = firstWith(moment.actions, &JournalEntry::id, m_plannedBy);
-        if (m_record.type == IncidentType::NodeFailure && action && action->job
-            && !isPlannedOutage(outage, moment))
-            m_hasUnexpectedOutage = true;
-    }
+        added->fromBasis = TimeBasis::Inferred;
+    // The node was meant to go down, but not with this guest. Entries of 1.0 list no guests.
+    const JournalEntry *action = firstWith(moment.actions, &JournalEntry::id, m_plannedBy);
+    if (!outage.until.isValid() && m_record.type == IncidentType::NodeFailure && action
+        && action->job && !isPlannedOutage(outage, moment))
+        m_hasUnexpectedOutage = true;
     // After a clean leave, the node's condition escalates if the handover fails.
     const bool isHandover = m_record.type == IncidentType::NodeFailure
         && isStartingResource(outage.guest, moment.view);
     // For a single guest, its condition distinguishes a restart from a lasting outage.
     if (!m_record.planned && m_record.type != IncidentType::GuestFailure && !isHandover)
         m_record.severity = VerdictState::Bad;
-    m_record.from = std::min(m_record.from, added.from);
-    m_record.outages << added;
 }
 
 void TrackedIncident::updateTopologyIfGuestsWentDown(qsizetype earlierDownCount,
                                                      const TrackedMoment &moment)
 {
-    if (m_down.size() > earlierDownCount)
+    if (m_outages.down().size() > earlierDownCount)
         m_record.during = incidentTopologyOf(moment.view, moment.now);
-}
-
-void TrackedIncident::closeOutages(const TrackedMoment &moment)
-{
-    const HaStatus *ha = mostReliableHaStatus(*moment.view.snapshot);
-    m_replicas.observe(moment.view);
-    bool hasOutageEnded = false;
-    for (const QString &name : QSet(m_down)) {
-        const GuestView *guest = guestWithName(moment.view, name);
-        if (guest) // its name may have been unknown while its node was down
-            noteGuestName(m_record, guest->id, guest->name);
-        const bool runs = guest && isInService(*guest) && !isBlockedByDisk(*guest);
-        const bool isDeleted = !guest && ha && ha->managerResponds;
-        const bool isDisabled = guest && guest->highlyAvailable && !shouldRun(*guest)
-            && !m_repair.affectsGuest(guest->id);
-        if (!runs && !isDeleted && !isDisabled) {
-            if (ha && guest && (guest->state != GuestState::Unknown || guest->ownerLost))
-                m_unobserved.remove(name);
-            continue;
-        }
-        m_down.remove(name);
-        if (m_unobserved.remove(name))
-            continue; // its end stays unknown
-        const auto last
-            = std::find_if(m_record.outages.rbegin(), m_record.outages.rend(),
-                           [&name](const IncidentOutage &outage) { return outage.guest == name; });
-        last->until = moment.now;
-        last->untilBasis = runs ? TimeBasis::Measured : TimeBasis::Inferred;
-        last->replicaAt
-            = runs ? m_replicas.takeReplicaTime(*guest, *moment.view.snapshot) : QDateTime();
-        hasOutageEnded = true;
-    }
-    if (hasOutageEnded)
-        describeDataLoss();
 }
 
 void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
 {
-    const qsizetype downCount = m_down.size();
+    const qsizetype downCount = m_outages.down().size();
     for (const GuestOutage &outage : outages) {
         if (isOpen() && isCauseOf(outage, moment))
             addOutage(outage, moment);
     }
     if (m_record.type == IncidentType::SplitBrain) {
-        m_repair.observe(moment.view, moment.now);
-        for (const GuestOutage &outage : isOpen() ? m_repair.ongoing() : QList<GuestOutage>())
+        const QList<GuestOutage> stopped = m_outages.observeRepair(moment);
+        for (const GuestOutage &outage : isOpen() ? stopped : QList<GuestOutage>())
             addOutage(outage, moment);
     }
     updateTopologyIfGuestsWentDown(downCount, moment);
-    closeOutages(moment);
-    noteLosslessFailover(moment);
-}
-
-// With DRBD, this is known as soon as the guests run again, although their node may stay away.
-void TrackedIncident::noteLosslessFailover(const TrackedMoment &moment)
-{
-    if (!isOpen() || m_state != State::Observed || m_record.dataLoss == DataLoss::Some
-        || m_predictions.isEmpty() || familyOf(m_record.type) != IncidentFamily::Membership
-        || moment.view.replication.isEmpty())
-        return;
-    const auto isRecovered = [&moment](const IncidentOutage &outage) {
-        const GuestView *guest = guestWithName(moment.view, outage.guest);
-        return outage.until.isValid() || (guest && !guest->highlyAvailable);
-    };
-    const bool isProven = m_restartsWithCurrentData && m_record.dataLossDetail.isEmpty()
-        && m_record.outages.size() > m_down.size()
-        && std::ranges::all_of(m_record.outages, isRecovered);
-    m_record.dataLoss = isProven ? DataLoss::None : DataLoss::Unknown;
+    if (m_outages.closeEnded(m_record, moment))
+        m_dataLoss.describe(m_record);
+    if (isOpen() && m_state == State::Observed)
+        m_outages.noteLosslessFailover(m_record, moment.view);
 }
 
 void TrackedIncident::adoptOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
 {
-    const qsizetype downCount = m_down.size();
+    const qsizetype downCount = m_outages.down().size();
     for (GuestOutage outage : outages) {
         const bool beganEarlier = outage.from < m_record.from;
         const qsizetype known = m_record.outages.size();
@@ -697,7 +519,6 @@ void TrackedIncident::adoptOutages(const QList<GuestOutage> &outages, const Trac
 void TrackedIncident::inferOutages(const ClusterView &view)
 {
     for (const GuestView &guest : view.guests) {
-        const QString name = shortGuestName(guest.id, guest.name);
         const NodeName owner
             = guest.service ? guest.service->owner.value_or(guest.home) : guest.home;
         const bool isAffected = guest.id == m_guest
@@ -705,14 +526,8 @@ void TrackedIncident::inferOutages(const ClusterView &view)
                 && m_affectedNodes.contains(owner.text()));
         const bool isDown = guest.hosts.isEmpty() && shouldRun(guest)
             && (guest.state == GuestState::Stopped || guest.ownerLost);
-        if (!isAffected || !isDown || firstWith(m_record.outages, &IncidentOutage::guest, name))
-            continue;
-        m_record.outages << IncidentOutage{
-            .guest = name, .from = m_record.from, .fromBasis = TimeBasis::Inferred};
-        noteGuestName(m_record, guest.id, guest.name);
-        m_down << name;
-        m_replicas.recordGuestDown(guest.id, owner);
-        m_restartsWithCurrentData = false;
+        if (isAffected && isDown)
+            m_outages.infer(m_record, guest, owner);
     }
 }
 
@@ -728,39 +543,18 @@ bool TrackedIncident::concernsLoss(const ObservedLoss &loss) const
             || (family == IncidentFamily::Membership && m_record.subject == loss.node.text()));
 }
 
-// A stored text already has the restarts on replicas.
-void TrackedIncident::describeDataLoss()
-{
-    if (!m_record.dataLossIsObserved)
-        return noteReplicaRestarts(m_record);
-    if (m_losses.isEmpty())
-        return;
-    m_record.dataLossDetail = m_storedLossText;
-    if (m_storedLossText.isEmpty())
-        noteReplicaRestarts(m_record);
-    const Message observed = observedLossesText(m_losses, m_record);
-    m_record.dataLossDetail = m_record.dataLossDetail.isEmpty()
-        ? observed
-        : message("%1. %2", {MessageList{m_record.dataLossDetail}, MessageList{observed}});
-}
-
 void TrackedIncident::noteReturnToDisks(int guest, const NodeName &node, const QDateTime &now)
 {
     if (const auto entry = returnToDisksEntry(guest, node, m_record, now); entry && isOpen())
-        append(*entry);
+        insertEntry(m_record, *entry);
 }
 
 void TrackedIncident::addLoss(const ObservedLoss &loss, LossRole role, const TrackedMoment &moment)
 {
     if (const GuestView *guest = guestOf(moment.view, loss.guest))
         noteGuestName(m_record, guest->id, guest->name);
-    if (m_losses.isEmpty() && m_record.dataLossIsObserved)
-        m_storedLossText = m_record.dataLossDetail;
-    m_losses << loss;
-    m_record.dataLoss = DataLoss::Some;
-    m_record.dataLossIsObserved = true;
-    describeDataLoss();
-    append({.at = moment.now, .text = observedLossesText({loss}, m_record)});
+    m_dataLoss.addLoss(m_record, loss);
+    insertEntry(m_record, {.at = moment.now, .text = observedLossesText({loss}, m_record)});
     if (role != LossRole::Announces)
         return;
     m_record.planned = false;
@@ -792,7 +586,7 @@ bool TrackedIncident::takeAftermath(const IncidentCondition &condition, const Tr
     if (!m_record.problems.contains(condition.problem)) {
         m_record.problems << condition.problem;
         m_record.guests << problem->subject;
-        append({.at = moment.now, .text = problem->title});
+        insertEntry(m_record, {.at = moment.now, .text = problem->title});
     }
     return true;
 }

@@ -4,8 +4,9 @@
 
 #include "core/incidents/incidentconditions.h"
 #include "core/incidents/plannedterm.h"
-#include "core/incidents/repairoutages.h"
-#include "core/incidents/replicarestarts.h"
+#include "core/incidents/trackeddataloss.h"
+#include "core/incidents/trackedmoment.h"
+#include "core/incidents/trackedoutages.h"
 #include "core/incidents/unreplicatedwrites.h"
 #include "core/model/health/eventlog.h"
 #include "core/model/health/guestoutages.h"
@@ -13,20 +14,8 @@
 
 #include <QSet>
 
-#include <functional>
-
 namespace Core
 {
-using OutputOf = std::function<QByteArray(const EvidenceRef &)>; // the last output of a probe
-
-// The cluster at the time of one evaluation.
-struct TrackedMoment {
-    const ClusterView &view;
-    QDateTime now;
-    const OutputOf &output; // may be empty
-    const QList<JournalEntry> &actions; // the actions on this cluster
-};
-
 // Builds the record of one incident while it is observed.
 class TrackedIncident
 {
@@ -46,12 +35,12 @@ public:
     // The condition is present, and only a new snapshot or an action can change that.
     bool isSteady() const
     {
-        return m_state == State::Observed && !m_recoveredAt.isValid() && m_down.isEmpty();
+        return m_state == State::Observed && !m_recoveredAt.isValid() && !hasGuestsDown();
     }
     bool seemsRecovered() const { return m_recoveredAt.isValid(); } // it ends unless that changes
     const QDateTime &openedAt() const { return m_openedAt; }
-    bool hasGuestDown(const QString &name) const { return m_down.contains(name); }
-    bool hasGuestsDown() const { return !m_down.isEmpty(); }
+    bool hasGuestDown(const QString &name) const { return m_outages.down().contains(name); }
+    bool hasGuestsDown() const { return !m_outages.down().isEmpty(); }
     bool takeChangedFlag(); // whether the record changed since the last call
 
     // Call while the condition is present.
@@ -89,21 +78,13 @@ private:
 
     void setCause(const IncidentCondition &condition, const TrackedMoment &moment);
     void noteAffectedNodes(const IncidentCondition &condition, const ClusterSnapshot &snapshot);
-    void noteDataAtRisk(const IncidentCondition &condition);
     void noteProblem(const IncidentCondition &condition, const TrackedMoment &moment);
     void escalate(const IncidentCondition &condition, const TrackedMoment &moment);
     void markUnplannedIfOverdue(const IncidentCondition &condition, const TrackedMoment &moment);
-    void determineDataLoss(const TrackedMoment &moment);
-    bool concerns(const Event &event) const;
     bool isCauseOf(const GuestOutage &outage, const TrackedMoment &moment) const;
     void addOutage(const GuestOutage &outage, const TrackedMoment &moment);
     void updateTopologyIfGuestsWentDown(qsizetype earlierDownCount, const TrackedMoment &moment);
-    void noteLosslessFailover(const TrackedMoment &moment);
-    bool missesGuest(const ClusterView &view) const;
-    void closeOutages(const TrackedMoment &moment);
     void finish(const QDateTime &until, const TrackedMoment &moment);
-    void describeDataLoss();
-    void append(const TimelineEntry &entry);
 
     IncidentRecord m_record;
     IncidentRecord m_published;
@@ -118,7 +99,6 @@ private:
     bool m_nodeHadLeft = false;
     bool m_hasUnexpectedOutage = false;
     bool m_awaitsDecision = false; // the user has yet to decide about a saved copy
-    bool m_wasWrittenOnBothSides = false;
     QDateTime m_observedAt; // when a condition was last present
     int m_guest = 0;
     QSet<int> m_dependents;
@@ -126,15 +106,7 @@ private:
     QDateTime m_aftermathSeenAt;
     qint64 m_plannedBy = 0; // the id of an action
     QSet<QString> m_affectedNodes;
-    QList<Prediction> m_predictions;
-    bool m_restartsWithCurrentData = true; // predicted for every guest that went down
-    // Kept in memory because it changes too often to be stored each time.
-    Message m_dataAtRisk;
-    QList<ObservedLoss> m_losses;
-    Message m_storedLossText; // from before this process continued the record
-    ReplicaRestarts m_replicas;
-    RepairOutages m_repair;
-    QSet<QString> m_down; // guests with an ongoing outage
-    QSet<QString> m_unobserved; // guests of m_down that may have started unnoticed
+    TrackedOutages m_outages;
+    TrackedDataLoss m_dataLoss;
 };
 } // namespace Core

@@ -18,12 +18,7 @@ namespace Arch
 namespace
 {
 constexpr qsizetype maxScriptLines = 8;
-
-qsizetype maxLinesOf(const QString &file)
-{
-    // One class, whose parts all build the same record and share their state.
-    return file == u"core/incidents/trackedincident.cpp" ? 800 : 600;
-}
+constexpr qsizetype maxSourceLines = 600;
 
 bool isIgnoredPath(const QString &path)
 {
@@ -143,9 +138,8 @@ QList<QString> checkSource(const QString &file, const QString &text)
     if (file.endsWith(u".h") && !text.contains(u"\n#pragma once\n"))
         complain(u"a header needs #pragma once"_s);
     const bool product = file.startsWith(u"core/") || file.startsWith(u"gui/");
-    const qsizetype mostLines = maxLinesOf(file);
-    if (const qsizetype lines = text.count(u'\n'); product && lines > mostLines)
-        complain(u"%1 lines: split it, %2 is the end"_s.arg(lines).arg(mostLines));
+    if (const qsizetype lines = text.count(u'\n'); product && lines > maxSourceLines)
+        complain(u"%1 lines: split it, %2 is the end"_s.arg(lines).arg(maxSourceLines));
     if (product && embedsALongScript(text))
         complain(u"a shell script of more than %1 lines belongs in resources/node"_s.arg(
             maxScriptLines));
