@@ -55,14 +55,14 @@ Verdict currentReplicasVerdict(const QList<ReplicationJob> &jobs, const ClusterS
     QStringList others;
     for (const UnreplicatedGuest &other : unreplicatedGuestsOf(snapshot))
         others << QString::number(other.guest);
+    Message reason = Message::tr("the oldest replica is %1 old", {oldest});
+    if (!others.isEmpty())
+        reason = Message::tr("the oldest replica is %1 old; local disks without a replica: %2",
+                             {oldest, shortList(others, guestsInHeadline)});
     return {VerdictState::Ok,
             message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) replicated on schedule"), {},
                     int(guests.size())),
-            others.isEmpty()
-                ? Message::tr("the oldest replica is %1 old", {oldest})
-                : Message::tr("the oldest replica is %1 old; local disks without a replica: %2",
-                              {oldest, shortList(others, guestsInHeadline)}),
-            evidence};
+            reason, evidence};
 }
 
 Expected<void> checkReplicationIsCurrent(const ClusterSnapshot &snapshot)
