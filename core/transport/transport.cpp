@@ -24,7 +24,6 @@ public:
           m_outputListener(std::move(outputListener))
     {
     }
-    ~Run() override { m_stop.reset(); } // waits for a stop callback that is running
 
     void begin(Transport *transport, const std::stop_token &stop)
     {
@@ -91,6 +90,7 @@ private:
     CommandOutput m_output;
     QElapsedTimer m_clock;
     std::unique_ptr<Stream> m_stream;
+    // Last, so that it is destroyed first: that waits for a stop callback that is running.
     std::optional<std::stop_callback<std::function<void()>>> m_stop;
 };
 } // namespace
