@@ -5,7 +5,6 @@
 #include "core/incidents/guestrecovery.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/affectednode.h"
-#include "core/model/health/findproblem.h"
 
 #include <algorithm>
 
@@ -61,7 +60,7 @@ bool isSentToPlannedAbsence(const IncidentCondition &guest, const GuestOutage &o
                             const ExplanationSources &sources)
 {
     const Problems &problems = sources.moment.view.health.problems;
-    const Problem *problem = findProblem(problems, guest.problem);
+    const Problem *problem = guest.source;
     const Problem *cause = problem ? &rootCauseOf(*problem, problems) : nullptr;
     return cause && isNodeProblem(cause->kind) && affectedNodeOf(*cause) != outage.host
         && !explanationByOpenIncident(sources, [](const IncidentRecord &incident) {
@@ -133,7 +132,7 @@ bool isFaultOfSurvivor(const IncidentCondition &condition, const ExplanationSour
         = std::ranges::any_of(sources.conditions, [](const IncidentCondition &candidate) {
               return impliesNodeLoss(candidate.type);
           });
-    const Problem *problem = findProblem(sources.moment.view.health.problems, condition.problem);
+    const Problem *problem = condition.source;
     if (!isNodeStillLost || !problem)
         return false;
     if (problem->kind == ProblemKind::ResourceStopped)

@@ -12,6 +12,7 @@
 #include "core/model/prediction/votes.h"
 
 #include <algorithm>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -386,6 +387,7 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
             continue;
         for (IncidentCondition condition : conditionsOfProblem(problem, view, context)) {
             condition.problem = problem.id();
+            condition.source = &problem;
             condition.nextStep = problem.nextStep;
             condition.dependents = stoppedDependentsOf(problem, dependents, view.health.problems);
             condition.isAccepted = problem.acceptance.has_value();
@@ -394,7 +396,7 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
             if (isTrackedByProblem(condition.type, condition.subject) && !condition.isExplained
                 && !condition.planned)
                 applyProblemEffects(condition, problem, view.health.problems);
-            conditions << condition;
+            conditions << std::move(condition);
         }
     }
     std::ranges::stable_sort(conditions, {}, openingOrder);

@@ -54,6 +54,7 @@ struct IncidentCondition {
     Departure departure = Departure::Unknown; // of a lost node
     QList<int> dependents = {}; // the resources that are stopped because they need its subject
     bool isNodeDown = false; // the lost node is unreachable, not only out of the cluster
+    const Problem *source = nullptr; // its problem, in the view that was given to conditionsOf()
 };
 
 // Context from earlier snapshots.

@@ -283,11 +283,12 @@ void IncidentTracker::evaluate()
         continueStoredIncidents(conditions);
     followClusterStop(conditions, now);
     m_stranded.update(m_incidents, moment);
-    const Presence presence = applyConditions(conditions, moment);
+    const QList<GuestOutage> outages = m_outages.all();
+    const Presence presence = applyConditions(conditions, outages, moment);
     followWrites(moment);
     const quint64 firstNewEvent = std::exchange(m_nextEvent, m_sources.log.next());
     for (TrackedIncident &incident : m_incidents) {
-        incident.followOutages(m_outages.all(), moment);
+        incident.followOutages(outages, moment);
         if (incident.record().until.isValid())
             continue;
         addEvents(incident, firstNewEvent, moment);
@@ -538,11 +539,10 @@ QString IncidentTracker::stopOrBootIncidentId(const QDateTime &now) const
 
 IncidentTracker::Presence
 IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
-                                 const TrackedMoment &moment)
+                                 const QList<GuestOutage> &outages, const TrackedMoment &moment)
 {
     if (reachableNodeCount(*moment.view.snapshot) > 0 && isAnyQuorate(*moment.view.snapshot))
         m_store.setMarker(wasClusterMarker, u"1"_s);
-    const QList<GuestOutage> outages = m_outages.all();
     const QStringList stranded = m_stranded.problems();
     const ExplanationSources sources{conditions, m_incidents, outages, m_intact, moment, stranded};
     const ConditionTimes earlier = std::exchange(m_firstSeen, {});

@@ -12,6 +12,7 @@
 
 #include <QObject>
 
+#include <tuple>
 #include <vector>
 
 namespace Core
@@ -48,6 +49,8 @@ public:
     QString incidentOfProblem(const QString &id) const { return m_incidentByProblem.value(id); }
     // The stored record, which may have the id that another process gave it; null if there is none.
     const IncidentRecord *recordOf(const QString &incident) const;
+    // A shared copy of the earlier views that it keeps. Whoever holds the last copy frees them.
+    auto earlierViews() const { return std::tuple(m_intact, m_healthy, m_predictions); }
     void stop(); // records in the open incidents that monitoring has stopped
 
 private:
@@ -79,7 +82,7 @@ private:
     bool mayOpen(const IncidentCondition &condition, const QDateTime &firstSeen,
                  const QDateTime &now);
     Presence applyConditions(const QList<IncidentCondition> &conditions,
-                             const TrackedMoment &moment);
+                             const QList<GuestOutage> &outages, const TrackedMoment &moment);
     TrackedIncident &openOrJoin(const IncidentCondition &condition, const QDateTime &firstSeen,
                                 const TrackedMoment &moment);
     void open(const IncidentCondition &condition, const QDateTime &firstSeen,

@@ -38,9 +38,10 @@ QStringList guestsRestartedOnReplicas(const IncidentRecord &record)
 {
     QStringList guests;
     for (const IncidentOutage &outage : record.outages) {
-        if (outage.replicaAt.isValid() && !guests.contains(outage.guest))
+        if (outage.replicaAt.isValid())
             guests << outage.guest;
     }
+    guests.removeDuplicates();
     return guests;
 }
 } // namespace

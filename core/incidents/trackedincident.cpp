@@ -16,7 +16,6 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/affectednode.h"
-#include "core/model/health/findproblem.h"
 #include "core/model/health/linkaddresses.h"
 #include "core/model/health/savedcopies.h"
 #include "core/model/prediction/clusterkind.h"
@@ -574,7 +573,7 @@ bool TrackedIncident::takeAftermath(const IncidentCondition &condition, const Tr
         || m_recoveredAt.secsTo(moment.now) > replicationCatchesUpWithin)
         return false;
     const Problems &problems = moment.view.health.problems;
-    const Problem *problem = findProblem(problems, condition.problem);
+    const Problem *problem = condition.source;
     const QString topic = problemTopicOf(condition.problem);
     if (!problem || (!m_aftermath.contains(topic) && !isCausedBy(m_record, *problem, problems)))
         return false;

@@ -18,6 +18,7 @@
 #include <QScopedValueRollback>
 #include <QThreadPool>
 
+#include <tuple>
 #include <utility>
 
 namespace Core
@@ -223,10 +224,14 @@ void ClusterMonitor::assessInBackground(const AssessmentRequest &request)
         if (result.assessment->acceptances() != m_incidents->acceptances())
             return assessInBackground(request);
         const qsizetype problemCount = m_assessment->problemAges().size();
+        // Freeing the data of a thousand guests takes milliseconds, so the pool gets the last
+        // reference to whatever the monitor, the tracker and the pages are about to replace.
+        auto outdated = std::tuple(m_assessment, m_prepared, m_tracker->earlierViews());
         show(result.assessment, revision == m_preparationRevision ? result.prepared : std::any());
         followUp(request, problemCount);
         m_isAssessing = false;
         assessNextInBackground();
+        m_pool->start([outdated = std::move(outdated)] {});
     };
     whenDone(QtFuture::makeReadyFuture(inputFor(request)).then(m_pool, job), this, take);
 }
@@ -274,10 +279,8 @@ void ClusterMonitor::show(std::shared_ptr<const Assessment> assessment, std::any
 {
     m_view = assessment->view();
     m_view.homes = m_past.homes.all();
-    m_assessment.swap(assessment);
-    m_prepared.swap(prepared);
-    if (m_pool) // freeing the data of a thousand guests takes milliseconds
-        m_pool->start([assessment = std::move(assessment), prepared = std::move(prepared)] {});
+    m_assessment = std::move(assessment);
+    m_prepared = std::move(prepared);
 }
 
 void ClusterMonitor::followUp(const AssessmentRequest &request, qsizetype earlierProblemCount)
@@ -449,7 +452,9 @@ void ClusterMonitor::recordTo(History *history)
     m_recorder.reset();
     if (!history)
         return;
-    m_recorder = std::make_unique<PastRecorder>(*history, m_past, m_opened, m_now);
+    using enum PastRecorder::Encoding;
+    m_recorder = std::make_unique<PastRecorder>(*history, m_past, m_opened, m_now,
+                                                m_pool ? InBackground : AtOnce);
     connect(m_recorder.get(), &PastRecorder::loaded, this, &ClusterMonitor::restore);
     storeChanges();
 }

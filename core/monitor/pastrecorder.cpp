@@ -32,28 +32,27 @@ QDateTime firstUnrecordedTime(const Past &stored, const QDateTime &opened, const
 } // namespace
 
 PastRecorder::PastRecorder(History &history, ClusterPast &past, QDateTime opened,
-                           std::function<QDateTime()> now)
-    : m_history(history), m_past(past), m_opened(std::move(opened)), m_now(std::move(now))
+                           std::function<QDateTime()> now, Encoding encoding)
+    : m_history(history), m_past(past), m_opened(std::move(opened)), m_now(std::move(now)),
+      m_encoding(encoding)
 {
+    m_encoder.setMaxThreadCount(1);
 }
 
 void PastRecorder::writeChanges()
 {
-    const QList<LaneChange> laneChanges = m_past.lanes.takeChanges();
+    Changes changes{.lanes = m_past.lanes.takeChanges()};
     if (m_state == State::NotLoaded)
         load();
     if (m_state != State::Recording)
         return; // resume() catches up
-    QList<PastNote> notes;
-    for (const LaneChange &change : laneChanges)
-        notes << PastNotes::of(change);
     const quint64 firstNew = std::exchange(m_nextEvent, m_past.log.next());
     const QList<TimedEvent> &events = m_past.log.events();
     for (auto event = events.crbegin(); event != events.crend(); ++event) {
         if (event->number >= firstNew)
-            notes << PastNotes::of(*event);
+            changes.events << *event;
     }
-    write(notes);
+    write(std::move(changes));
 }
 
 // After a failed read, the next snapshot tries again.
@@ -70,42 +69,59 @@ void PastRecorder::load()
 
 void PastRecorder::resume(const Past &stored)
 {
-    const QList<PastNote> missing = notesSince(firstUnrecordedTime(stored, m_opened, m_now()));
+    const Changes missing = changesSince(firstUnrecordedTime(stored, m_opened, m_now()));
     m_nextEvent = m_past.log.next();
     m_state = State::Recording;
     emit loaded(stored); // before write(): the stored homes of the guests take precedence
     write(missing);
 }
 
-QList<PastNote> PastRecorder::notesSince(const QDateTime &from) const
+PastRecorder::Changes PastRecorder::changesSince(const QDateTime &from) const
 {
-    QList<PastNote> notes{PastNotes::opened(from)};
+    Changes changes{.opened = from};
     for (const Lane &lane : m_past.lanes.lanes()) {
         for (qsizetype i = 0; i < lane.spans.size(); ++i) {
             const bool endedBefore = i + 1 < lane.spans.size() && lane.spans[i + 1].from < from;
             if (endedBefore)
                 continue;
             const Span span{std::max(lane.spans[i].from, from), lane.spans[i].tone};
-            notes << PastNotes::of(LaneChange{lane.subject, lane.title, span});
+            changes.lanes << LaneChange{lane.subject, lane.title, span};
         }
     }
     const QList<TimedEvent> &events = m_past.log.events();
     for (auto event = events.crbegin(); event != events.crend(); ++event) {
         if (event->at >= from && !EventLog::isFromHistory(*event))
-            notes << PastNotes::of(*event);
+            changes.events << *event;
     }
+    return changes;
+}
+
+QList<PastNote> PastRecorder::notesOf(const Changes &changes)
+{
+    QList<PastNote> notes;
+    if (changes.opened.isValid())
+        notes << PastNotes::opened(changes.opened);
+    for (const LaneChange &change : changes.lanes)
+        notes << PastNotes::of(change);
+    for (const TimedEvent &event : changes.events)
+        notes << PastNotes::of(event);
+    for (auto home = changes.homes.cbegin(); home != changes.homes.cend(); ++home)
+        notes << PastNotes::of(home.key(), *home);
+    std::ranges::stable_sort(notes, {}, &PastNote::at);
     return notes;
 }
 
-void PastRecorder::write(QList<PastNote> notes)
+void PastRecorder::write(Changes changes)
 {
-    const QMap<int, GuestHome> homes = m_past.homes.takeChanges();
-    for (auto home = homes.cbegin(); home != homes.cend(); ++home)
-        notes << PastNotes::of(home.key(), *home);
-    if (notes.isEmpty())
+    changes.homes = m_past.homes.takeChanges();
+    if (!changes.opened.isValid() && changes.lanes.isEmpty() && changes.events.isEmpty()
+        && changes.homes.isEmpty())
         return;
-    std::stable_sort(notes.begin(), notes.end(),
-                     [](const PastNote &a, const PastNote &b) { return a.at < b.at; });
-    m_history.keep(notes);
+    const auto keep
+        = [&history = m_history, changes = std::move(changes)] { history.keep(notesOf(changes)); };
+    if (m_encoding == Encoding::InBackground)
+        m_encoder.start(keep);
+    else
+        keep();
 }
 } // namespace Core

@@ -6,6 +6,7 @@
 #include "core/store/history.h"
 
 #include <QObject>
+#include <QThreadPool>
 
 #include <functional>
 
@@ -18,10 +19,14 @@ class PastRecorder : public QObject
 {
     Q_OBJECT
 public:
+    // A node's loss changes a thousand lanes and guests, whose notes take milliseconds to build. In
+    // the background, they reach the history in order, and before the recorder is destroyed.
+    enum class Encoding : quint8 { AtOnce, InBackground };
+
     // `history` must be open. It and `past` must outlive the recorder. `opened` is the start of the
     // session.
     PastRecorder(History &history, ClusterPast &past, QDateTime opened,
-                 std::function<QDateTime()> now);
+                 std::function<QDateTime()> now, Encoding encoding);
     void writeChanges(); // the first call reads the file
 
 signals:
@@ -30,16 +35,26 @@ signals:
 private:
     enum class State : quint8 { NotLoaded, Loading, Recording };
 
+    struct Changes {
+        QDateTime opened = {}; // valid if they continue the file after a gap
+        QList<LaneChange> lanes = {};
+        QList<TimedEvent> events = {}; // oldest first
+        QMap<int, GuestHome> homes = {};
+    };
+
+    static QList<PastNote> notesOf(const Changes &changes);
     void load();
     void resume(const Past &stored);
-    QList<PastNote> notesSince(const QDateTime &from) const;
-    void write(QList<PastNote> notes);
+    Changes changesSince(const QDateTime &from) const;
+    void write(Changes changes);
 
     History &m_history;
     ClusterPast &m_past;
     const QDateTime m_opened;
     const std::function<QDateTime()> m_now;
+    const Encoding m_encoding;
     State m_state = State::NotLoaded;
     quint64 m_nextEvent = 0; // the first event that is not written yet
+    QThreadPool m_encoder; // one thread, which ends when it is idle
 };
 } // namespace Core

@@ -72,10 +72,8 @@ void StateHistory::markUnreported(const ClusterView &view, const QDateTime &at)
 void StateHistory::markOutages(const QList<IncidentOutage> &outages)
 {
     for (const IncidentOutage &outage : outages) {
-        const auto lane = std::ranges::find_if(m_lanes, [&outage](const Lane &candidate) {
-            return candidate.subject.kind == SubjectKind::Guest && candidate.title == outage.guest;
-        });
-        if (lane == m_lanes.end() || !outage.until.isValid())
+        const auto lane = placeOfLane(m_lanes, {SubjectKind::Guest, {}}, outage.guest);
+        if (lane == m_lanes.end() || lane->title != outage.guest || !outage.until.isValid())
             continue;
         for (qsizetype i = 0; i + 1 < lane->spans.size(); ++i) {
             Span &span = lane->spans[i];
