@@ -48,16 +48,12 @@ void CardPainter::fill(const QRectF &rect, const QBrush &brush, qreal radius)
     m_painter.drawRoundedRect(rect, radius, radius);
 }
 
-void CardPainter::paintFrame(const CardFacts &card, const QRectF &rect, bool selected, qreal glow)
+void CardPainter::paintFrame(const CardFacts &card, const QRectF &rect, bool selected)
 {
     const QRectF frame = rect.adjusted(0.5, 0.5, -0.5, -0.5);
-    QColor color = toneMark(m_colors, card.tone);
-    QPen pen(isAlarming(card.tone) || card.stale ? color : m_colors.border, 1,
-             card.tone == Tone::Unknown && card.stale ? Qt::DashLine : Qt::SolidLine);
-    if (glow > 0) {
-        color.setAlphaF(float(glow * 0.5));
-        fill(frame.adjusted(-5, -5, 5, 5), color, 14);
-    }
+    const QColor color = toneMark(m_colors, card.tone);
+    const QPen pen(isAlarming(card.tone) || card.stale ? color : m_colors.border, 1,
+                   card.tone == Tone::Unknown && card.stale ? Qt::DashLine : Qt::SolidLine);
     m_painter.setPen(selected ? QPen(m_colors.focus, 2) : pen);
     m_painter.setBrush(m_colors.panel);
     m_painter.drawRoundedRect(frame, 10, 10);

@@ -18,7 +18,7 @@ class CardPainter
 public:
     CardPainter(QPainter &painter, const Theme &theme);
 
-    void paintFrame(const CardFacts &card, const QRectF &rect, bool selected, qreal glow);
+    void paintFrame(const CardFacts &card, const QRectF &rect, bool selected);
     void paintCardHeader(const CardFacts &card, const QRectF &rect);
     void paintGauges(const QList<GaugeFacts> &gauges, const QRectF &rect);
     void paintNote(const CardNote &note);

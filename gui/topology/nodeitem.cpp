@@ -4,6 +4,7 @@
 
 #include "gui/base/words.h"
 #include "gui/inspector/pacemakerchips.h"
+#include "gui/topology/cardhalo.h"
 #include "gui/topology/cardpainter.h"
 
 #include <QApplication>
@@ -18,7 +19,10 @@ namespace Gui
 NodeItem::NodeItem(const Theme &theme, CardFacts facts)
     : m_theme(theme), m_facts(std::move(facts)),
       m_action(new ButtonItem(theme, ButtonRole::Action, this)),
-      m_fault(new ButtonItem(theme, ButtonRole::Fault, this)), m_glow([this] { update(); })
+      m_fault(new ButtonItem(theme, ButtonRole::Fault, this)),
+      m_glow([this, halo = new CardHalo(*this)] {
+          halo->setGlow(toneMark(m_theme.colors(), m_facts.tone), m_glow.strength());
+      })
 {
     setFlag(ItemIsMovable);
     setFlag(ItemSendsGeometryChanges);
@@ -177,8 +181,7 @@ void NodeItem::paint(QPainter *painter, const QStyleOptionGraphicsItem *option, 
 {
     const QRectF &exposed = option->exposedRect;
     CardPainter card(*painter, m_theme);
-    card.paintFrame(m_facts, {QPointF(), m_size}, m_selected == machineSubject(m_facts.name),
-                    m_glow.strength());
+    card.paintFrame(m_facts, {QPointF(), m_size}, m_selected == machineSubject(m_facts.name));
     if (exposed.intersects(m_layout.head))
         card.paintCardHeader(m_facts, m_layout.head);
     if (exposed.intersects(m_layout.gauges))

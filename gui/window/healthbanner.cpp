@@ -136,8 +136,10 @@ void HealthBanner::updateNotice()
     if (m_leading)
         button = remedyText(m_leading->problem);
     m_remedy->setText(button);
-    m_remedy->setProperty("role", buttonRole(m_leading));
-    m_remedy->style()->polish(m_remedy);
+    if (const QVariant role = buttonRole(m_leading); m_remedy->property("role") != role) {
+        m_remedy->setProperty("role", role);
+        m_remedy->style()->polish(m_remedy);
+    }
     m_remedy->setVisible((m_leading || hasReminder) && !button.isEmpty());
     m_details->setText(tr("View incident"));
     m_details->setVisible(hasReminder || (m_leading && !m_leading->incident.isEmpty()));

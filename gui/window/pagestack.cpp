@@ -3,28 +3,16 @@
 #include "gui/window/pagestack.h"
 
 #include "gui/base/widgets.h"
+#include "gui/window/fillingstack.h"
 
 #include <QEvent>
 #include <QGuiApplication>
-#include <QStackedWidget>
 
 namespace Gui
 {
 namespace
 {
 constexpr int widthForTwoPages = 1300;
-
-// Takes the room that it is given. Asked for a size, a QStackedWidget lays out the wrapped text
-// of every page, the hidden ones too, each time that one label changes.
-class Pages : public QStackedWidget
-{
-public:
-    using QStackedWidget::QStackedWidget;
-
-    QSize sizeHint() const override { return {0, 0}; }
-    QSize minimumSizeHint() const override { return {0, 0}; }
-    bool hasHeightForWidth() const override { return false; }
-};
 
 bool takesKeyboardFocus(const QWidget &widget, const QWidget &page)
 {
@@ -48,7 +36,7 @@ QWidget *focusTargetOf(QWidget &page, QWidget &preferred)
 }
 } // namespace
 
-PageStack::PageStack(QWidget *parent) : QWidget(parent), m_stack(new Pages(this))
+PageStack::PageStack(QWidget *parent) : QWidget(parent), m_stack(new FillingStack(this))
 {
     // A hidden page must not impose its minimum size on the window.
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
