@@ -7,6 +7,7 @@
 #include "core/stack/pve/haoverview.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actiontext.h"
+#include "gui/actions/subjectverbs.h"
 #include "gui/actions/verbnames.h"
 #include "gui/base/languages.h"
 
@@ -21,31 +22,6 @@ using Core::VerbPlace;
 constexpr double mebibyte = 1024 * 1024;
 // Temporary resync rates in MiB/s; 0 restores the configured rate.
 constexpr double rates[] = {0, 10, 50, 100};
-
-// The verb groups that apply to the subject itself; none for a quorum server or an unknown guest.
-QList<VerbPlace> applicableVerbGroups(const Subject &subject, const ClusterView &view)
-{
-    if (subject.kind == SubjectKind::Machine
-        && Core::nodesOf(*view.snapshot).contains(Core::NodeName(subject.id)))
-        return {VerbPlace::Node, VerbPlace::NodeServices, VerbPlace::WholeCluster,
-                VerbPlace::Power};
-    if (subject.kind != SubjectKind::Guest)
-        return {};
-    if (const Core::GuestView *guest = guestOf(view, subject.id.toInt()))
-        return {VerbPlace::AnyGuest,
-                guest->highlyAvailable ? VerbPlace::HaGuest : VerbPlace::PlainGuest};
-    if (Core::otherResourceOf(subject.id.toInt(), *view.snapshot))
-        return {VerbPlace::AnyGuest, VerbPlace::HaGuest};
-    return {};
-}
-
-Core::Verb makeSubjectVerb(const Subject &subject, VerbKind kind)
-{
-    const bool guest = subject.kind == SubjectKind::Guest;
-    return {kind, guest ? Core::NodeName() : Core::NodeName(subject.id),
-            {},   guest ? subject.id.toInt() : 0,
-            {},   {}};
-}
 
 QList<int> guestsAwayFrom(const Core::NodeName &node, const ClusterView &view)
 {
@@ -120,13 +96,11 @@ QList<ActionOffer> allOffers(const ClusterView &view)
     return offers;
 }
 
-// Plans only this verb, because it is called for every snapshot.
 std::optional<ActionOffer> offerOf(Core::VerbKind kind, const Subject &subject,
                                    const ClusterView &view)
 {
-    const bool has = applicableVerbGroups(subject, view).contains(Core::entryOf(kind).place)
-        && Core::hasVerb(kind, *view.snapshot);
-    return has ? std::optional(offerOf(makeSubjectVerb(subject, kind), view)) : std::nullopt;
+    const std::optional<Core::Verb> verb = verbFor(kind, subject, view);
+    return verb ? std::optional(offerOf(*verb, view)) : std::nullopt;
 }
 
 ActionOffer offerOf(const Core::Verb &request, const ClusterView &view)

@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/lostnode.h"
 #include "core/stack/stacks.h"
+#include "gui/actions/buttonplans.h"
 
 #include <QCoreApplication>
 
@@ -26,47 +27,53 @@ bool canRun(const MainOffer &offer)
 }
 
 void addVerb(QList<MainOffer> &offers, const QString &name, VerbKind kind, const Subject &subject,
-             const ClusterView &view)
+             const ClusterView &view, ButtonPlans &plans)
 {
-    if (const auto offer = offerOf(kind, subject, view)) // a quorum server has none
+    if (const auto offer = plans.offerOf(kind, subject, view)) // a quorum server has none
         offers << MainOffer{name, *offer};
 }
 
 // When the fencing of a dead node has failed, the cluster waits for a manual confirmation.
-void addMachineVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
+void addMachineVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view,
+                     ButtonPlans &plans)
 {
     const Core::Machine machine = view.snapshot->machines.value(Core::NodeName(subject.id));
     const bool silent = !Core::isMachineReachable(machine);
     if (silent)
-        addVerb(offers, MainText::tr("Confirm it is off…"), VerbKind::AckFence, subject, view);
+        addVerb(offers, MainText::tr("Confirm it is off…"), VerbKind::AckFence, subject, view,
+                plans);
     offers.removeIf([](const MainOffer &offer) { return !canRun(offer); });
     addVerb(offers, silent ? MainText::tr("Power on…") : MainText::tr("Shut down…"),
-            silent ? VerbKind::PowerOn : VerbKind::ShutDownNode, subject, view);
+            silent ? VerbKind::PowerOn : VerbKind::ShutDownNode, subject, view, plans);
     if (offers.size() < 2)
-        addVerb(offers, MainText::tr("Fence…"), VerbKind::Fence, subject, view);
+        addVerb(offers, MainText::tr("Fence…"), VerbKind::Fence, subject, view, plans);
 }
 
-void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
+void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view,
+                   ButtonPlans &plans)
 {
     const Core::GuestView *guest = guestOf(view, subject.id.toInt());
     if (!guest) // a Pacemaker group, clone or fence device
-        return addVerb(offers, MainText::tr("Clean up…"), VerbKind::RecoverService, subject, view);
+        return addVerb(offers, MainText::tr("Clean up…"), VerbKind::RecoverService, subject, view,
+                       plans);
     const bool ha = guest->highlyAvailable;
     if (!ha && guest->hosts.isEmpty() && Core::isLostToPeer(guest->home, *view.snapshot)
         && Core::hasVerb(VerbKind::TakeOverGuest, *view.snapshot))
-        return addVerb(offers, MainText::tr("Take over…"), VerbKind::TakeOverGuest, subject, view);
+        return addVerb(offers, MainText::tr("Take over…"), VerbKind::TakeOverGuest, subject, view,
+                       plans);
     if (guest->state == Core::GuestState::Stopped)
         return addVerb(offers, MainText::tr("Start…"),
-                       ha ? VerbKind::EnableService : VerbKind::StartGuest, subject, view);
-    addVerb(offers, MainText::tr("Migrate…"), VerbKind::Migrate, subject, view);
+                       ha ? VerbKind::EnableService : VerbKind::StartGuest, subject, view, plans);
+    addVerb(offers, MainText::tr("Migrate…"), VerbKind::Migrate, subject, view, plans);
     if (const Core::GuestHome *home = homeOfDisplacedGuest(view, *guest); home && !offers.isEmpty())
         offers.last().name = MainText::tr("Back to %1…").arg(home->node.text());
     addVerb(offers, MainText::tr("Shut down…"),
-            ha ? VerbKind::DisableService : VerbKind::ShutdownGuest, subject, view);
+            ha ? VerbKind::DisableService : VerbKind::ShutdownGuest, subject, view, plans);
 }
 
 // Every DRBD verb applies to one side. This picks the first side on which it is not blocked.
-void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
+void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view,
+                     ButtonPlans &plans)
 {
     const Core::ResourceName name(subject.id);
     const Core::ReplicationView *resource = resourceOf(view, name);
@@ -76,7 +83,7 @@ void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const Clu
              resource ? resource->sides.keys() : QList<Core::NodeName>())
             sides << MainOffer{kind == VerbKind::Connect ? MainText::tr("Connect…")
                                                          : MainText::tr("Verify…"),
-                               offerOf(Core::Verb{kind, node, {}, 0, name, {}}, view)};
+                               plans.offerOf(Core::Verb{kind, node, {}, 0, name, {}}, view)};
     }
     const auto open = std::find_if(sides.cbegin(), sides.cend(), canRun);
     if (!sides.isEmpty())
@@ -84,18 +91,18 @@ void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const Clu
 }
 } // namespace
 
-QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view)
+QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view, ButtonPlans &plans)
 {
     QList<MainOffer> offers;
     switch (subject.kind) {
     case SubjectKind::Machine:
-        addMachineVerbs(offers, subject, view);
+        addMachineVerbs(offers, subject, view, plans);
         break;
     case SubjectKind::Guest:
-        addGuestVerbs(offers, subject, view);
+        addGuestVerbs(offers, subject, view, plans);
         break;
     case SubjectKind::Resource:
-        addResourceVerb(offers, subject, view);
+        addResourceVerb(offers, subject, view, plans);
         break;
     case SubjectKind::Nothing:
     case SubjectKind::Link:

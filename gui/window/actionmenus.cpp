@@ -231,6 +231,12 @@ QAction *ActionMenus::makeHaRecipeAction(const Core::GuestView &guest, QObject *
 
 // ---- buttons and the command palette
 
+void ActionMenus::followSelection(const Subject &selected)
+{
+    const OpenCluster *cluster = m_clusters.current();
+    m_plans.follow(cluster ? cluster->source : nullptr, selected);
+}
+
 QList<FaultOffer> ActionMenus::faultOffers() const
 {
     const OpenCluster *cluster = m_clusters.current();
@@ -306,7 +312,7 @@ void ActionMenus::fill(RowButtons &buttons, const Subject &subject)
     if (guest && !guest->highlyAvailable
         && Core::hasVerb(VerbKind::ProtectGuest, *cluster->view.snapshot)) {
         const ActionOffer offer
-            = offerOf({.kind = VerbKind::ProtectGuest, .vmid = guest->id}, cluster->view);
+            = m_plans.offerOf({.kind = VerbKind::ProtectGuest, .vmid = guest->id}, cluster->view);
         actions << InspectorAction{tr("Protect…"), Core::rendered(offer.plan.title),
                                    disabledReason(offer),
                                    [this, planner = offer.planner] { presentPlan(planner); }};
@@ -360,7 +366,6 @@ QList<InspectorAction> ActionMenus::reachableNodeActions(const Subject &node,
     return buttons;
 }
 
-// Planned once per snapshot, not every second.
 QList<InspectorAction> ActionMenus::inspectorActionsFor(const Subject &subject,
                                                         const OpenCluster &cluster)
 {
@@ -370,7 +375,7 @@ QList<InspectorAction> ActionMenus::inspectorActionsFor(const Subject &subject,
                                    repairDisabledReason(), [this] { openSplitBrain(); }};
     if (const std::optional<ActionId> id = replacementFor(subject, cluster.view))
         buttons << replaceAction(*id);
-    for (const MainOffer &main : mainOffers(subject, cluster.view))
+    for (const MainOffer &main : mainOffers(subject, cluster.view, m_plans))
         buttons << InspectorAction{main.name, tr("%1…").arg(Core::rendered(main.offer.plan.title)),
                                    disabledReason(main.offer),
                                    [this, planner = main.offer.planner] { presentPlan(planner); }};
@@ -408,12 +413,12 @@ QString ActionMenus::disabledReason(const ActionOffer &offer) const
     return never.isEmpty() ? Gui::disabledReason(offer) : never;
 }
 
-QString ActionMenus::disabledReason(VerbKind kind, const Subject &subject) const
+QString ActionMenus::disabledReason(VerbKind kind, const Subject &subject)
 {
     const QString never = m_center.unavailabilityReason(m_clusters.currentName());
     if (!never.isEmpty())
         return never;
-    if (const auto matchingOffer = offerOf(kind, subject, m_clusters.current()->view))
+    if (const auto matchingOffer = m_plans.offerOf(kind, subject, m_clusters.current()->view))
         return Gui::disabledReason(*matchingOffer);
     return kind == VerbKind::Migrate ? tr("Select a guest first.") : tr("Select a node first.");
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "gui/actions/actionoffers.h"
+#include "gui/actions/buttonplans.h"
 #include "gui/inspector/buttonfacts.h"
 #include "gui/inspector/inspector.h"
 #include "gui/replication/splitbrainmemory.h"
@@ -27,6 +28,7 @@ public:
                 MachineAccess &machines, const JournalModel &journal, WindowActions &actions,
                 QWidget &window);
 
+    void followSelection(const Subject &selected); // call before its buttons are filled
     void fill(QMenu &menu, const Subject &subject); // replaces its entries
     void fill(Inspector &inspector, const Subject &subject); // its buttons
     void fill(RowButtons &buttons, const Subject &subject);
@@ -41,7 +43,7 @@ public:
     QList<PaletteEntry> paletteEntries(const QList<ActionOffer> &planned, QObject *parent);
 
     // Returns an empty string if the action is available.
-    QString disabledReason(Core::VerbKind kind, const Subject &subject) const;
+    QString disabledReason(Core::VerbKind kind, const Subject &subject);
     void presentPlan(Core::VerbKind kind, const Subject &subject);
     void openRemedyPlan(const Core::Problem &problem); // opens the plan that fixes it
     void moveGuest(int guest, const Core::NodeName &target);
@@ -80,6 +82,7 @@ private:
     WindowActions &m_actions;
     QWidget &m_window;
     TrainingFaults *m_faults;
+    ButtonPlans m_plans;
     SplitBrainMemory m_repairs; // from the audit log
     QPointer<QDialog> m_splitBrain; // null unless the dialog is open
 };

@@ -20,6 +20,7 @@
 #include "gui/window/allclusterspage.h"
 #include "gui/window/configurations.h"
 #include "gui/window/connectionbar.h"
+#include "gui/window/fillingstack.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/machineaccess.h"
 #include "gui/window/menucorner.h"
@@ -37,7 +38,6 @@
 #include <QLayout>
 #include <QMenuBar>
 #include <QScreen>
-#include <QStackedWidget>
 #include <QTimer>
 
 namespace Gui
@@ -60,8 +60,8 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
       m_machines(new MachineAccess(theme, m_clusters, *m_center, *this)),
       m_menus(new ActionMenus(theme, m_clusters, *m_center, *m_machines, journal().model(),
                               *m_actions, *this)),
-      m_commands(new WindowCommands(*this, *m_menus, *m_machines)),
-      m_pages(new QStackedWidget(this)), m_welcome(new WelcomePage(theme, this)),
+      m_commands(new WindowCommands(*this, *m_menus, *m_machines)), m_pages(new FillingStack(this)),
+      m_welcome(new WelcomePage(theme, this)),
       m_allClusters(new AllClustersPage(theme, m_clusters, this)),
       m_connections(new ConnectionBar(this)), m_roles(new RoleMenu(*m_center, m_clusters, this)),
       m_corner(new MenuCorner(*m_actions, *m_roles, *menuBar())), m_selected(new QMenu(this)),
@@ -365,6 +365,7 @@ void MainWindow::refreshConnections()
 
 void MainWindow::refreshForSelection()
 {
+    m_menus->followSelection(m_selection.subject());
     m_commands->updateDisabledReasons();
     m_corner->showRole(m_center->role(currentCluster()));
     if (m_clusters.current()) // the inspector is hidden if no cluster is open

@@ -3,8 +3,8 @@
 // How long each kind of change blocks the window's thread, at 1280x800. A block is the processor
 // time of that thread for one turn of its event loop, so other programs do not lengthen it. Each
 // snapshot of a change gives one sample: its longest block, from the store to the painted page.
-// Usage: bench_blocks [GUESTS [ROUNDS [pve|pve3 [PAGE[:GUEST],...]]]]
-// GUEST is the id of a guest to select, from 100 on.
+// Usage: bench_blocks [GUESTS [ROUNDS [pve|pve3 [PAGE[:SELECTED],...]]]]
+// SELECTED is the id of a guest, from 100 on, or a node: pve1 or pve2, or on pve3 node1 or node2.
 // With BINOME_BENCH_VERDICTS=1, it prints what the window says about each snapshot.
 #include "core/incidents/incidentstore.h"
 #include "core/store/history.h"
@@ -45,6 +45,11 @@ template <typename Work> double blockOf(Work work)
     return cpuMilliseconds(CLOCK_THREAD_CPUTIME_ID) - start;
 }
 
+Subject subjectNamed(const QString &name)
+{
+    return name.toInt() > 0 ? guestSubject(name.toInt()) : machineSubject(NodeName(name));
+}
+
 struct Sample {
     double block = 0;
     double total = 0; // the processor time of all threads until the snapshot is in the view
@@ -64,7 +69,7 @@ public:
         m_window.show();
         m_window.showPanel(page.section(u':', 0, 0));
         if (page.contains(u':'))
-            m_window.selection().select(guestSubject(page.section(u':', 1).toInt()));
+            m_window.selection().select(subjectNamed(page.section(u':', 1)));
         while (m_cluster.monitor.incidents().isLoading())
             settle();
         show(cluster.healthy);

@@ -3,6 +3,9 @@
 #include "core/incidents/acceptances.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
+#include "core/monitor/pastnotes.h"
+#include "core/store/history.h"
+#include "gui/actions/buttonplans.h"
 #include "gui/base/storesource.h"
 #include "gui/tables/guestmodel.h"
 #include "gui/topology/topologypanel.h"
@@ -11,8 +14,10 @@
 #include "tests/unit/fedcluster.h"
 #include "tests/unit/incidents/trackedcluster.h"
 
+#include <QScopeGuard>
 #include <QSemaphore>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <memory>
@@ -124,6 +129,83 @@ private slots:
         QVERIFY(expected.first().guestRows != before.guestRows);
         QCOMPARE(seen.size(), 2);
         QVERIFY(seen == expected);
+    }
+
+    void aButtonHasThePlanOfTheShownSnapshot_data()
+    {
+        QTest::addColumn<bool>("isPlannedInTime");
+        QTest::newRow("planned ahead") << true;
+        QTest::newRow("planned late") << false;
+    }
+
+    void aButtonHasThePlanOfTheShownSnapshot()
+    {
+        QFETCH(const bool, isPlannedInTime);
+        HeldPool pool;
+        LiveCluster cluster(pool);
+        const Subject node = Core::machineSubject(Sample::node(1));
+        ButtonPlans plans;
+        plans.follow(&cluster.source, node);
+        QStringList reasons;
+        QStringList expected;
+        const auto readButton = [&] {
+            const ClusterView &view = cluster.monitor.view();
+            const auto button = plans.offerOf(Core::VerbKind::ShutDownNode, node, view);
+            const auto fresh = offerOf(Core::VerbKind::ShutDownNode, node, view);
+            reasons << (button ? disabledReason(*button) : u"no button"_s);
+            expected << (fresh ? disabledReason(*fresh) : u"no offer"_s);
+        };
+        connect(&cluster.monitor, &Core::ClusterMonitor::changed, &plans, readButton);
+        readButton();
+
+        QThreadPool &planners = *QThreadPool::globalInstance();
+        const int threadCount = planners.maxThreadCount();
+        QSemaphore gate;
+        for (int thread = 0; !isPlannedInTime && thread < threadCount; ++thread)
+            planners.start([&gate] { gate.acquire(); });
+        const auto releasePlanners = qScopeGuard([&] {
+            gate.release(threadCount);
+            planners.waitForDone();
+        });
+        pool.hold();
+        cluster.publish(Sample::withLostNode(1, 0));
+        cluster.publish(Sample::proven());
+        if (isPlannedInTime)
+            planners.waitForDone();
+        readButton();
+        pool.resume();
+        QTRY_VERIFY(cluster.isCurrent());
+        QCOMPARE(reasons, expected);
+        QCOMPARE(reasons.size(), 4);
+        QVERIFY(reasons[2] != reasons[1]);
+    }
+
+    void theHistoryHasEveryEventOnceItsRecordingHasStopped()
+    {
+        const QTemporaryDir folder;
+        Core::History history(folder.filePath(u"history.db"_s));
+        QVERIFY(history.open().result());
+        HeldPool pool;
+        LiveCluster cluster(pool);
+        const QSignalSpy loaded(&cluster.monitor, &Core::ClusterMonitor::changed);
+        cluster.monitor.recordTo(&history);
+        QTRY_VERIFY(!loaded.isEmpty());
+        for (const auto &next : {Sample::withLostNode(1, 0), Sample::afterFailover(1, 0)})
+            cluster.publish(next);
+        QTRY_VERIFY(cluster.isCurrent());
+        cluster.monitor.recordTo(nullptr);
+
+        const Core::Expected<Core::Past> stored = history.past(0).result();
+        QVERIFY(stored);
+        const Core::RestoredPast restored = Core::restoredHistory(*stored, cluster.clock.now());
+        QStringList texts;
+        for (const Core::TimedEvent &timed : restored.events)
+            texts << Core::logText(timed.event.text);
+        QStringList expected;
+        for (const Core::Event &event : eventsOf(cluster.monitor))
+            expected << Core::logText(event.text);
+        QCOMPARE_GE(expected.size(), 2);
+        QCOMPARE(texts, expected);
     }
 
     void aClusterCanBeClosedDuringItsAssessment()
