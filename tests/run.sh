@@ -39,7 +39,8 @@ export BINOME_DATA=$decoy/binome XDG_CONFIG_HOME=$decoy XDG_DATA_HOME=$decoy
 export DBUS_SYSTEM_BUS_ADDRESS=disabled: # an action would contact logind
 
 # Reports go to files, because a test may expect its program to fail and ignore the output.
-export ASAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":detect_stack_use_after_return=1"
+# Recording 30 frames for each allocation takes a tenth of a test's time, and finds no more errors.
+export ASAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":detect_stack_use_after_return=1:malloc_context_size=5"
 export UBSAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":print_stacktrace=1"
 
 failed_tests() { if [ -e "$failures" ]; then sed 's/^[0-9]*://' "$failures"; fi; }
