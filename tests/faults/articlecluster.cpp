@@ -3,6 +3,7 @@
 #include "tests/faults/articlecluster.h"
 
 #include "render/files.h"
+#include "tests/faults/articleprobes.h"
 
 #include <QRegularExpression>
 
@@ -111,6 +112,11 @@ ArticleCluster::ArticleCluster(quint64 seed) : ArticleCluster(Lab::healthyWorld(
 std::optional<std::string> ArticleCluster::apply(const std::vector<std::string> &event)
 {
     return simulation().apply(event);
+}
+
+ProbeOutputs ArticleCluster::probeOutputs(int node)
+{
+    return articleOutputs(simulation(), node);
 }
 
 // Raises the version, and puts guest 103 under HA.

@@ -86,7 +86,6 @@ QList<PairFault> faultsOfNode(const Lab::World &world, int node)
 
 ArticlePairs::ArticlePairs() : ArticleCluster(worldWithSmallDisks(), 1)
 {
-    probes().add({nodeName(1), nodeName(1), {}});
 }
 
 // With DRBD's default policy, a disk that fails some writes stays attached, and is Inconsistent.

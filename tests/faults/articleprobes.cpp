@@ -1,36 +1,42 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/faults/articleprobes.h"
+
 #include "render/commands.h"
 #include "render/drbdtexts.h"
 #include "render/files.h"
-#include "tests/faults/articlecluster.h"
+#include "render/lvmreport.h"
 
 #include <QCryptographicHash>
 
+#include <ranges>
 #include <sstream>
-
-using namespace Core;
-using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace Faults
 {
 namespace
 {
-// Returns the guest files in the format of grep -H.
-std::string guestFiles(const Lab::Files &files)
+// In the format of grep -H.
+std::string withFileName(const std::string &file, const std::string &text)
 {
-    const std::string folder = "etc/pve/";
     std::string output;
-    for (const auto &[path, text] : files) {
-        if (!path.starts_with(folder + "nodes/") && path != folder + "storage.cfg")
-            continue;
-        std::istringstream lines(text);
-        for (std::string line; std::getline(lines, line);) {
-            if (!line.empty())
-                output.append(path, folder.size()).append(":").append(line).append("\n");
-        }
+    for (const auto line : std::views::split(text, '\n')) {
+        if (!line.empty())
+            output.append(file).append(":").append(line.begin(), line.end()).append("\n");
     }
+    return output;
+}
+
+std::string guestFiles(const Lab::World &world)
+{
+    std::map<std::string, std::string> files{{"storage.cfg", Lab::storageFile(world)}};
+    for (const Lab::Guest &guest : world.guests)
+        files["nodes/" + world.nameOf(guest.configNode) + "/qemu-server/"
+              + std::to_string(guest.vmid) + ".conf"]
+            = Lab::guestConfig(guest);
+    std::string output;
+    for (const auto &[file, text] : files)
+        output += withFileName(file, text);
     return output;
 }
 
@@ -60,18 +66,16 @@ Lab::Answer withLastDeparture(Lab::Answer domain, const Lab::World &world, int n
 }
 } // namespace
 
-ProbeOutputs ArticleCluster::probeOutputs(int node)
+ProbeOutputs articleOutputs(Lab::Simulation &simulation, int node)
 {
-    Lab::Simulation &simulation = this->simulation();
     const Lab::World &world = simulation.world();
-    Lab::Files files = Lab::filesOf(world, world.nameOf(node), simulation.queue().now());
+    const Lab::Node &self = world.node(node);
+    const Lab::Time now = simulation.queue().now();
     const auto run = [&](const std::vector<std::string> &words) {
-        return Lab::runCommand(simulation, world.nameOf(node), words);
+        return Lab::runCommand(simulation, self.name, words);
     };
-    const auto file = [&](const char *path) {
-        return Lab::Answer{files[path].empty(), files[path], {}};
-    };
-    const QByteArray conf = QByteArray::fromStdString(files["etc/pve/cluster.conf"]);
+    const auto file = [](const std::string &text) { return Lab::Answer{text.empty(), text, {}}; };
+    const std::string conf = self.installed.clustered ? Lab::clusterConfFile(world, self) : "";
     const QByteArray sum = QCryptographicHash::hash(conf, QCryptographicHash::Sha256).toHex();
     ProbeOutputs outputs{
         {"cman-status", run({"cman_tool", "status"})},
@@ -83,27 +87,61 @@ ProbeOutputs ArticleCluster::probeOutputs(int node)
          {0,
           "if eth0 1 - 0 0\nif eth4 1 - 0 0\nif vmbr0 1 - 0 0\n" + run({"ip", "-o", "addr"}).out,
           {}}},
-        {"drbd", file("proc/drbd")},
-        {"drbd-config", file("etc/drbd.d/global_common.conf")},
+        {"drbd", file(self.drbdLoaded ? Lab::procDrbd(world, node, now) : "")},
+        {"drbd-config", file(Lab::drbdCommonFile())},
         {"drbd-log", {0, kernelLog(world, node), {}}},
-        {"uptime", file("proc/uptime")},
-        {"capacity", file("proc/meminfo")},
-        {"vmlist", file("etc/pve/.vmlist")},
-        {"clusterconf", file("etc/pve/cluster.conf")},
+        {"uptime", file(Lab::uptimeFile(self.upSince, now))},
+        {"capacity", file(Lab::meminfoFile(world, self))},
+        {"vmlist", file(Lab::vmlistFile(world))},
+        {"clusterconf", file(conf)},
         {"clusterconf-sum", {0, sum.toStdString() + "  -\n", {}}},
-        {"guest-storage", {0, guestFiles(files), {}}},
+        {"guest-storage", {0, guestFiles(world), {}}},
         {"running-guests", {}}};
     for (const Lab::Guest &guest : world.guests) {
         if (Lab::holdsVolume(guest, node))
             outputs["running-guests"].out += std::to_string(guest.vmid) + '\n';
     }
     for (const Lab::Resource &resource : world.resources) {
-        outputs["drbd-names"].out += resource.name + ' ' + std::to_string(resource.minor) + ' '
-            + world.node(node).drbdAddress + '\n';
+        outputs["drbd-names"].out
+            += resource.name + ' ' + std::to_string(resource.minor) + ' ' + self.drbdAddress + '\n';
         outputs["drbd-config"].out += Lab::drbdResourceFile(world, resource, node);
         outputs["drbd-generations"].out
             += resource.name + ' ' + Lab::drbdGenerations(resource.side(node), false);
     }
     return outputs;
+}
+
+void addVolumes(ProbeOutputs &outputs, const Lab::World &world, int node)
+{
+    std::ostringstream groups;
+    std::ostringstream devices;
+    std::ostringstream volumes;
+    for (const Lab::Resource &resource : world.resources) {
+        if (!Lab::lvmReadable(resource, node))
+            continue;
+        const Lab::VolumeGroup &group = Lab::visibleVolumeGroup(resource, node);
+        const std::string sizes = resource.volumeGroup + '|'
+            + std::to_string(resource.sizeKiB * 1024) + '|'
+            + std::to_string(Lab::freeKiB(resource, node) * 1024);
+        groups << sizes << "|wz--n-|" << group.seqno << '\n';
+        devices << "/dev/drbd" << resource.minor << '|' << sizes << "|a--\n";
+        for (const Lab::LogicalVolume &volume : group.volumes)
+            volumes << volume.name << '|' << resource.volumeGroup << '|' << volume.sizeKiB * 1024
+                    << "|-wi-" << (resource.side(node).active.contains(volume.name) ? 'a' : '-')
+                    << (Lab::isOpen(world, resource, node, volume.name) ? 'o' : '-') << "--|"
+                    << group.seqno << '\n';
+    }
+    outputs["vgs"].out = groups.str();
+    outputs["pvs"].out = devices.str();
+    outputs["lvs"].out = volumes.str();
+}
+
+LabProbes articleProbes(Lab::Simulation &simulation)
+{
+    return {simulation, [&simulation](int node) {
+                ProbeOutputs outputs = articleOutputs(simulation, node);
+                addVolumes(outputs, simulation.world(), node);
+                return outputs;
+            }};
 }
 } // namespace Faults

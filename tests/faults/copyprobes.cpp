@@ -4,9 +4,7 @@
 
 #include "render/commands.h"
 #include "render/drbdtexts.h"
-#include "render/lvmreport.h"
-
-#include <sstream>
+#include "tests/faults/articleprobes.h"
 
 namespace Faults
 {
@@ -18,30 +16,15 @@ std::string logFileOf(const Lab::Node &node, const std::string &path)
     return file == node.logs.end() ? std::string() : file->second;
 }
 
-// The lab's LVM commands take virtual time, but a poll must not advance the clock.
-void addVolumes(ProbeOutputs &outputs, const Lab::World &world, int node)
+// Like resources/node/drbd-log.sh, forgets all but the last 500 lines.
+std::string recentLines(const std::string &log)
 {
-    std::ostringstream groups;
-    std::ostringstream devices;
-    std::ostringstream volumes;
-    for (const Lab::Resource &resource : world.resources) {
-        if (!Lab::lvmReadable(resource, node))
-            continue;
-        const Lab::VolumeGroup &group = Lab::visibleVolumeGroup(resource, node);
-        const std::string sizes = resource.volumeGroup + '|'
-            + std::to_string(resource.sizeKiB * 1024) + '|'
-            + std::to_string(Lab::freeKiB(resource, node) * 1024);
-        groups << sizes << "|wz--n-|" << group.seqno << '\n';
-        devices << "/dev/drbd" << resource.minor << '|' << sizes << "|a--\n";
-        for (const Lab::LogicalVolume &volume : group.volumes)
-            volumes << volume.name << '|' << resource.volumeGroup << '|' << volume.sizeKiB * 1024
-                    << "|-wi-" << (resource.side(node).active.contains(volume.name) ? 'a' : '-')
-                    << (Lab::isOpen(world, resource, node, volume.name) ? 'o' : '-') << "--|"
-                    << group.seqno << '\n';
+    size_t start = log.size();
+    for (int lines = 0; lines <= 500; ++lines) {
+        if (start == 0 || (start = log.rfind('\n', start - 1)) == std::string::npos)
+            return log;
     }
-    outputs["vgs"].out = groups.str();
-    outputs["pvs"].out = devices.str();
-    outputs["lvs"].out = volumes.str();
+    return log.substr(start + 1);
 }
 
 std::string splitPolicies(const Lab::World &world, const Lab::Node &node)
@@ -78,7 +61,7 @@ void CopyProbes::addTo(ProbeOutputs &outputs, Lab::Simulation &simulation, int n
     // The first line keeps its time until the log grows, so that the log is not parsed again.
     KernelLog &log = m_logs[node];
     const std::string lines
-        = logFileOf(self, "var/log/kern.log.1") + logFileOf(self, "var/log/kern.log");
+        = recentLines(logFileOf(self, "var/log/kern.log.1") + logFileOf(self, "var/log/kern.log"));
     if (log.output.empty() || log.lines != lines)
         log = {lines,
                "now " + std::to_string(world.wallOn(node, now)) + " +0000 "

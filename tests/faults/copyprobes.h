@@ -6,7 +6,7 @@
 
 namespace Faults
 {
-// The probes of an Article node that matter only once its copies differ: the whole kernel log,
+// The probes of an Article node that matter only once its copies differ: the kernel log,
 // the volumes, the after-sb policies and the tasks.
 class CopyProbes
 {

@@ -28,8 +28,11 @@ Lab::World seededWorld(Lab::World world, quint64 seed)
 } // namespace
 
 FaultyCluster::FaultyCluster(const Lab::World &world, quint64 seed)
-    : m_simulation(seededWorld(world, seed), m_fence),
-      m_probes(m_simulation, m_board, m_clock, [this](int node) { return probeOutputs(node); })
+    : m_simulation(seededWorld(world, seed), m_fence), m_probes(m_simulation, [this](int node) {
+          ProbeOutputs outputs = probeOutputs(node);
+          outputs["jobs"].out = m_board.probeOutput(node);
+          return outputs;
+      })
 {
     m_fence.bind(m_simulation);
 }

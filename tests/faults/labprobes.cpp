@@ -47,12 +47,12 @@ bool isReachable(const Lab::World &world, int node)
         && !world.node(node).installed.wiped;
 }
 
-LabProbes::LabProbes(Lab::Simulation &simulation, LabBoard &board, const Clock &clock,
-                     std::function<ProbeOutputs(int node)> outputsOf)
-    : m_simulation(simulation), m_board(board), m_clock(clock), m_outputsOf(std::move(outputsOf))
+LabProbes::LabProbes(Lab::Simulation &simulation, std::function<ProbeOutputs(int node)> outputsOf)
+    : m_simulation(simulation), m_outputsOf(std::move(outputsOf))
 {
     for (const int node : {1, 2})
         m_snapshot.machines[nodeName(node)].name = nodeName(node);
+    m_snapshot = withDetectedStack(m_snapshot);
 }
 
 void LabProbes::add(const Patch &facts)
@@ -63,19 +63,19 @@ void LabProbes::add(const Patch &facts)
 
 LabProbes LabProbes::reopened() const
 {
-    LabProbes probes(m_simulation, m_board, m_clock, m_outputsOf);
+    LabProbes probes(m_simulation, m_outputsOf);
     probes.m_snapshot.kind = m_snapshot.kind;
     probes.m_steadyFacts = m_steadyFacts;
     return probes;
 }
 
-QList<Patch> LabProbes::pollNode(int node)
+QList<Patch> LabProbes::pollNode(int node, const QDateTime &now)
 {
     const ContactState state = contactStateOf(m_simulation.world(), node);
     Contact contact = m_snapshot.machines[nodeName(node)].contact;
     const bool hasChanged = contact.state != state;
     if (hasChanged)
-        contact = {state, m_clock.now()};
+        contact = {state, now};
     if (state == ContactState::Refused)
         contact.error = Error{ErrorKind::HostKeyChanged, message("the host key has changed"), {}};
     QList<Patch> patches = contactAndPower(m_simulation.world(), node, contact);
@@ -85,26 +85,27 @@ QList<Patch> LabProbes::pollNode(int node)
         if (hasChanged && facts.machine == nodeName(node))
             patches << facts;
     }
-    ProbeOutputs outputs = m_outputsOf(node);
-    outputs["jobs"].out = m_board.probeOutput(node);
-    for (const auto &[id, answer] : outputs) {
-        const std::string output = std::to_string(answer.exit) + answer.out;
-        if (std::exchange(m_lastOutputs[{node, id}], output) == output)
+    for (const auto &[id, answer] : m_outputsOf(node)) {
+        const auto [last, isFirst] = m_lastOutputs[node].try_emplace(id);
+        if (!isFirst && last->second.exit == answer.exit && last->second.out == answer.out)
             continue;
+        last->second = answer;
         const ProbeId probe(QString::fromStdString(id));
         patches << probeOf(probe)->read({.machine = nodeName(node),
                                          .probe = probe,
                                          .exitCode = answer.exit,
                                          .output = QByteArray::fromStdString(answer.out),
                                          .errors = QByteArray::fromStdString(answer.err),
-                                         .at = m_clock.now()});
+                                         .at = now});
     }
     return patches;
 }
 
 SnapshotPtr LabProbes::poll()
 {
-    m_snapshot = applied(m_snapshot, pollNode(1) + pollNode(2));
+    const QDateTime now = QDateTime::fromSecsSinceEpoch(m_simulation.world().wallStart, Qt::UTC)
+                              .addMSecs(m_simulation.queue().now().count());
+    m_snapshot = applied(m_snapshot, pollNode(1, now) + pollNode(2, now));
     for (Doubled &guest : m_snapshot.doubled) // all probes ran at the same moment
         guest.awaited.clear();
     return std::make_shared<const ClusterSnapshot>(m_snapshot);

@@ -5,7 +5,10 @@
 #include "core/model/facts/patch.h"
 #include "mechanisms/simulation.h"
 #include "render/text.h"
-#include "tests/faults/labboard.h"
+
+#include <functional>
+#include <map>
+#include <string>
 
 namespace Faults
 {
@@ -19,21 +22,18 @@ using ProbeOutputs = std::map<std::string, Lab::Answer>; // by probe
 class LabProbes
 {
 public:
-    LabProbes(Lab::Simulation &simulation, LabBoard &board, const Core::Clock &clock,
-              std::function<ProbeOutputs(int node)> outputsOf);
+    LabProbes(Lab::Simulation &simulation, std::function<ProbeOutputs(int node)> outputsOf);
     void add(const Core::Patch &facts); // that never change
     Core::SnapshotPtr poll();
     LabProbes reopened() const; // like a console with an empty data folder
 
 private:
-    QList<Core::Patch> pollNode(int node);
+    QList<Core::Patch> pollNode(int node, const QDateTime &now);
 
     Lab::Simulation &m_simulation;
-    LabBoard &m_board;
-    const Core::Clock &m_clock;
     std::function<ProbeOutputs(int node)> m_outputsOf;
     Core::ClusterSnapshot m_snapshot;
     QList<Core::Patch> m_steadyFacts;
-    std::map<std::pair<int, std::string>, std::string> m_lastOutputs; // by node and probe
+    std::map<int, ProbeOutputs> m_lastOutputs; // by node
 };
 } // namespace Faults

@@ -3,7 +3,7 @@
 if(WIN32) # the training cluster is POSIX only
     return()
 endif()
-binome_test_folder(histories LIBS binome_core binome_labmech${plain} TIMEOUT 1200
+binome_test_folder(histories LIBS labprobes TIMEOUT 1200
     LONG tst_repairfaults tst_repairhistories
     SOURCES history.cpp operator.cpp oracle.cpp oraclerules.cpp randomevents.cpp randomhistory.cpp
-        virtualcluster.cpp virtualconsole.cpp virtualfiles.cpp virtualprobes.cpp writebook.cpp)
+        virtualcluster.cpp virtualconsole.cpp virtualfiles.cpp writebook.cpp)

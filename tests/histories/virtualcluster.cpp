@@ -2,12 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/histories/virtualcluster.h"
 
-#include "core/model/facts/patch.h"
-#include "core/stack/stacks.h"
 #include "render/commands.h"
 #include "tests/fakecluster/typedcommand.h"
+#include "tests/faults/articleprobes.h"
 
-#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -49,8 +47,8 @@ Lab::World smallWorld(quint64 seed)
 } // namespace
 
 VirtualCluster::VirtualCluster(quint64 seed)
-    : m_simulation(smallWorld(seed), m_fence),
-      m_files(m_simulation), m_probes{{{m_simulation, m_files, 1}, {m_simulation, m_files, 2}}}
+    : m_simulation(smallWorld(seed), m_fence), m_files(m_simulation),
+      m_probes(m_simulation, [this](int node) { return probeOutputs(node); })
 {
     m_fence.bind(m_simulation);
     apply(u"set resync-rate 1048576"_s);
@@ -98,25 +96,26 @@ CommandOutput VirtualCluster::run(int node, const Command &command)
 void VirtualCluster::setActionRunning(bool running)
 {
     m_snapshot.reset();
-    for (VirtualProbes &probes : m_probes)
-        probes.setVolumesPolled(!running);
+    m_isActionRunning = running;
+}
+
+Faults::ProbeOutputs VirtualCluster::probeOutputs(int node)
+{
+    Faults::ProbeOutputs outputs = Faults::articleOutputs(m_simulation, node);
+    m_copyProbes.addTo(outputs, m_simulation, node);
+    outputs["repair-records"].out = m_files.recordsOn(node).toStdString();
+    // A console runs no LVM probes during an action, because they hold the device open.
+    if (m_isActionRunning) {
+        for (const char *probe : {"pvs", "vgs", "lvs"})
+            outputs.erase(probe);
+    }
+    return outputs;
 }
 
 SnapshotPtr VirtualCluster::snapshot()
 {
-    if (m_snapshot)
-        return m_snapshot;
-    static const ClusterSnapshot empty = withDetectedStack({});
-    ClusterSnapshot polled = empty;
-    polled.clusterName = u"virtual"_s;
-    for (VirtualProbes &probes : m_probes) {
-        const Machine &machine = probes.poll();
-        polled.machines.insert(machine.name, machine);
-    }
-    ClusterSnapshot snapshot = applied(std::move(polled), QList<Patch>());
-    for (Doubled &guest : snapshot.doubled) // both nodes have just been polled
-        guest.awaited.clear();
-    m_snapshot = std::make_shared<const ClusterSnapshot>(std::move(snapshot));
+    if (!m_snapshot)
+        m_snapshot = m_probes.poll();
     return m_snapshot;
 }
 } // namespace Histories

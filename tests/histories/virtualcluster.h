@@ -5,17 +5,19 @@
 #include "core/plan/plan.h"
 #include "mechanisms/simulation.h"
 #include "mechanisms/virtualfence.h"
+#include "tests/faults/copyprobes.h"
 #include "tests/histories/virtualfiles.h"
-#include "tests/histories/virtualprobes.h"
 
 #include <QMap>
 #include <QString>
 
-#include <array>
 #include <functional>
 
 namespace Histories
 {
+using Faults::nodeName;
+using Faults::nodeNumber;
+
 // The lab's simulation in virtual time, with small disks so that copies take few commands.
 class VirtualCluster
 {
@@ -37,11 +39,14 @@ public:
 
 private:
     Core::CommandOutput execute(int node, const Core::Command &command);
+    Faults::ProbeOutputs probeOutputs(int node);
 
     Lab::VirtualFence m_fence;
     Lab::Simulation m_simulation;
     VirtualFiles m_files;
-    std::array<VirtualProbes, 2> m_probes;
+    Faults::CopyProbes m_copyProbes;
+    Faults::LabProbes m_probes;
+    bool m_isActionRunning = false;
     Core::SnapshotPtr m_snapshot; // null if the state may have changed
     QMap<QString, Core::CommandOutput> m_taskResults; // by the task's key
 };

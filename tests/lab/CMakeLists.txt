@@ -43,6 +43,7 @@ function(binome_lab_target target mechanisms)
     endif()
     if(mechanisms MATCHES "_plain$")
         set_target_properties(${target} PROPERTIES BINOME_UNINSTRUMENTED ON)
+        target_compile_options(${target} PRIVATE -fno-omit-frame-pointer) # for the stacks of its allocations
     endif()
 endfunction()
 

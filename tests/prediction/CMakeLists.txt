@@ -3,4 +3,4 @@
 if(WIN32) # the training cluster is POSIX only
     return()
 endif()
-binome_test_folder(prediction SOURCES labview.cpp LIBS binome_core binome_labscenario${plain} binome_labmech${plain})
+binome_test_folder(prediction LIBS labprobes binome_labscenario${plain})

@@ -5,7 +5,7 @@
 #include "core/model/health/missedactivation.h"
 #include "core/model/prediction/failuremodel.h"
 #include "scenario/virtualstage.h"
-#include "tests/prediction/labview.h"
+#include "tests/faults/articleprobes.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -47,7 +47,7 @@ private slots:
             QVERIFY(!stage.apply({"conf-activate", "node1"}));
             stage.pass(stage.now() + 5s, [] { return false; });
 
-            const ClusterSnapshot snapshot = Predicting::snapshotOfLab(stage);
+            const ClusterSnapshot snapshot = *Faults::articleProbes(stage.simulation()).poll();
             const QList<ReplicationView> copies = replicationOf(snapshot);
             const Failure cut{FailureKind::Network, NodeName(u"node%1"_s.arg(isolated))};
             const Prediction predicted = FailureModel(snapshot, copies).predict({cut});
@@ -68,12 +68,13 @@ private slots:
     {
         Lab::VirtualStage stage(1);
         const NodeName first(u"node1"_s);
-        const Machine unaware = Predicting::snapshotOfLab(stage).machines.value(first);
+        const Machine unaware
+            = Faults::articleProbes(stage.simulation()).poll()->machines.value(first);
         for (const char *link : {"ipmi:node1", "ipmi:node2", "lan"})
             QVERIFY(!stage.apply({"cut", link}));
         QVERIFY(stage.pass(stage.now() + 100s,
                            [&] { return stage.world().node(2).view.members.size() == 1; }));
-        ClusterSnapshot snapshot = Predicting::snapshotOfLab(stage);
+        ClusterSnapshot snapshot = *Faults::articleProbes(stage.simulation()).poll();
         snapshot.machines[first] = unaware;
         QVERIFY(!isHalfJoined(NodeName(u"node2"_s), snapshot));
     }

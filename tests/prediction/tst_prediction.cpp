@@ -6,7 +6,7 @@
 #include "scenario/catalog.h"
 #include "scenario/player.h"
 #include "scenario/virtualstage.h"
-#include "tests/prediction/labview.h"
+#include "tests/faults/articleprobes.h"
 #include "tests/testmain.h"
 
 #include <QTest>
@@ -144,7 +144,7 @@ void TstPrediction::outcomeMatchesPrediction()
     if (step > 0)
         stage.pass(stage.now() + settled, [] { return false; });
 
-    const ClusterSnapshot snapshot = Predicting::snapshotOfLab(stage);
+    const ClusterSnapshot snapshot = *Faults::articleProbes(stage.simulation()).poll();
     const QList<ReplicationView> copies = replicationOf(snapshot);
     const Prediction predictedOutcome = FailureModel(snapshot, copies).predict(failuresOf(event));
     QVERIFY(!stage.apply(event));
@@ -177,7 +177,7 @@ void TstPrediction::anIncidentsRangeContainsTheTimeToTheStart()
         Lab::VirtualStage stage(1);
         QVERIFY(!stage.apply({"set", "token", token}));
         const std::vector<std::string> event{"power-cut", "node2"};
-        const ClusterSnapshot snapshot = Predicting::snapshotOfLab(stage);
+        const ClusterSnapshot snapshot = *Faults::articleProbes(stage.simulation()).poll();
         const QList<ReplicationView> copies = replicationOf(snapshot);
         const TimeRange range
             = predictedOutage(FailureModel(snapshot, copies).predict(failuresOf(event)), 102)

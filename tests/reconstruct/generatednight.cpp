@@ -4,7 +4,7 @@
 
 #include "scenario/script.h"
 #include "scenario/virtualstage.h"
-#include "tests/prediction/labview.h"
+#include "tests/faults/articleprobes.h"
 #include "tests/reconstruct/lablogs.h"
 
 #include <QRandomGenerator>
@@ -148,10 +148,7 @@ private:
             if (last.snapshot && facts == m_polledFacts && last.at.secsTo(now()) < 15)
                 continue;
             m_polledFacts = facts;
-            const Core::ClusterSnapshot next = Predicting::pollLabSnapshot(
-                m_stage, last.snapshot ? *last.snapshot : Core::ClusterSnapshot(), now());
-            m_night.polls << GeneratedNight::Poll{
-                now(), std::make_shared<const Core::ClusterSnapshot>(next)};
+            m_night.polls << GeneratedNight::Poll{now(), m_probes.poll()};
         }
     }
 
@@ -189,6 +186,7 @@ private:
 
     GeneratedNight &m_night;
     Lab::VirtualStage m_stage;
+    Faults::LabProbes m_probes = Faults::articleProbes(m_stage.simulation());
     QRandomGenerator m_random;
     Lab::Facts m_polledFacts;
     QSet<QString> m_answering;

@@ -6,7 +6,7 @@
 #include "core/incidents/logs/logincidents.h"
 #include "core/parse/clusterlog.h"
 #include "scenario/virtualstage.h"
-#include "tests/prediction/labview.h"
+#include "tests/faults/articleprobes.h"
 
 #include <QDir>
 #include <QProcess>
@@ -44,7 +44,7 @@ QList<IncidentRecord> incidentsInLogsOf(Lab::VirtualStage &stage)
 {
     const Lab::World &world = stage.world();
     const QDateTime start = QDateTime::fromSecsSinceEpoch(world.wallStart, Qt::UTC);
-    const ClusterSnapshot snapshot = Predicting::snapshotOfLab(stage);
+    const ClusterSnapshot snapshot = *Faults::articleProbes(stage.simulation()).poll();
     const QDateTime now = start.addMSecs(stage.now().count());
     LogContext context = logContextOf(snapshot, now);
     // The snapshot does not include the results of the slow probes.

@@ -27,10 +27,7 @@ std::string guestConfig(const Guest &guest)
     return text;
 }
 
-namespace
-{
-
-std::string vmlist(const World &world)
+std::string vmlistFile(const World &world)
 {
     std::string text = stringPrintf("{\n\"version\": %d,\n\"ids\": {", world.vmlistVersion);
     const char *separator = "\n";
@@ -42,6 +39,45 @@ std::string vmlist(const World &world)
     }
     return text + "}\n\n}\n";
 }
+
+// One storage per replicated volume group, as PVE's dialogs write them.
+std::string storageFile(const World &world)
+{
+    std::string text = "dir: local\n\tpath /var/lib/vz\n\tcontent images,iso,vztmpl,rootdir\n"
+                       "\tmaxfiles 0\n\n";
+    for (const Resource &resource : world.resources) {
+        if (resource.inStorageConfig)
+            text += stringPrintf("lvm: drbd%c\n\tvgname %s\n\tcontent images\n\tshared\n\n",
+                                 resource.name.back(), resource.volumeGroup.c_str());
+    }
+    return text;
+}
+
+std::string uptimeFile(Time since, Time now)
+{
+    const auto seconds = static_cast<long long>((now - since).count() / 1000);
+    return stringPrintf("%lld.00 %lld.00\n", seconds, seconds * 3);
+}
+
+// Source: fs/proc/meminfo.c of Linux 2.6.32.
+std::string meminfoFile(const World &world, const Node &self)
+{
+    constexpr int systemMiB = 768; // the kernel and the daemons
+    int free = self.memoryMiB;
+    for (const Guest &guest : world.guests)
+        free -= runsOn(guest, self.id) || guest.waiting.count(self.id) ? guest.memoryMiB : 0;
+    return stringPrintf("MemTotal:       %8d kB\nMemFree:        %8d kB\n"
+                        "Buffers:        %8d kB\nCached:         %8d kB\n",
+                        (self.memoryMiB + systemMiB) * 1024, std::max(free, 0) * 1024, 0, 0);
+}
+
+std::string clusterConfFile(const World &world, const Node &self)
+{
+    return self.confSeen == world.confSerial ? committedConf(world) : localConf(world, self);
+}
+
+namespace
+{
 
 std::string members(const World &world, const Node &self)
 {
@@ -64,19 +100,6 @@ std::string members(const World &world, const Node &self)
     return text + "\n  }\n}\n";
 }
 
-// One storage per replicated volume group, as PVE's dialogs write them.
-std::string storageConfig(const World &world)
-{
-    std::string text = "dir: local\n\tpath /var/lib/vz\n\tcontent images,iso,vztmpl,rootdir\n"
-                       "\tmaxfiles 0\n\n";
-    for (const Resource &resource : world.resources) {
-        if (resource.inStorageConfig)
-            text += stringPrintf("lvm: drbd%c\n\tvgname %s\n\tcontent images\n\tshared\n\n",
-                                 resource.name.back(), resource.volumeGroup.c_str());
-    }
-    return text;
-}
-
 struct Interface {
     std::string name;
     std::string mac;
@@ -95,12 +118,6 @@ void addInterface(Files &files, const Interface &one)
     files[folder + "address"] = one.mac + "\n";
     files[folder + "statistics/rx_bytes"] = std::to_string(one.received) + "\n";
     files[folder + "statistics/tx_bytes"] = std::to_string(one.sent) + "\n";
-}
-
-std::string uptime(Time since, Time now)
-{
-    const auto seconds = static_cast<long long>((now - since).count() / 1000);
-    return stringPrintf("%lld.00 %lld.00\n", seconds, seconds * 3);
 }
 
 // The back-to-back cable loses its carrier when it is cut or the other machine is off.
@@ -142,20 +159,12 @@ void addQemu(Files &files, const Guest &guest, int number, bool incoming)
     files["proc/" + pid + "/cmdline"] = words;
 }
 
-// The kernel's memory and CPU information. Source: fs/proc/meminfo.c of Linux 2.6.32.
 void addCapacity(Files &files, const World &world, const Node &self)
 {
-    constexpr int systemMiB = 768; // the kernel and the daemons
-    int free = self.memoryMiB;
-    for (const Guest &guest : world.guests)
-        free -= runsOn(guest, self.id) || guest.waiting.count(self.id) ? guest.memoryMiB : 0;
-    files["proc/meminfo"]
-        = stringPrintf("MemTotal:       %8d kB\nMemFree:        %8d kB\n"
-                       "Buffers:        %8d kB\nCached:         %8d kB\n",
-                       (self.memoryMiB + systemMiB) * 1024, std::max(free, 0) * 1024, 0, 0);
+    files["proc/meminfo"] = meminfoFile(world, self);
     files["proc/cpuinfo"] = "processor\t: 0\nvendor_id\t: GenuineIntel\n"
                             "model name\t: Intel(R) Xeon(R) CPU E5-2620 0 @ 2.00GHz\n";
-    files["sys/devices/system/cpu/online"] = "0-3\n"; // three of them are idle: see uptime()
+    files["sys/devices/system/cpu/online"] = "0-3\n"; // three of them are idle: see uptimeFile()
 }
 
 const char *qemuStateName(GuestState state)
@@ -236,12 +245,11 @@ void addDrbd(Files &files, const World &world, const Node &self)
 
 void addPve(Files &files, const World &world, const Node &self)
 {
-    files["etc/pve/.vmlist"] = vmlist(world);
+    files["etc/pve/.vmlist"] = vmlistFile(world);
     files["etc/pve/.members"] = members(world, self);
     if (self.installed.clustered)
-        files["etc/pve/cluster.conf"]
-            = self.confSeen == world.confSerial ? committedConf(world) : localConf(world, self);
-    files["etc/pve/storage.cfg"] = storageConfig(world);
+        files["etc/pve/cluster.conf"] = clusterConfFile(world, self);
+    files["etc/pve/storage.cfg"] = storageFile(world);
     if (world.pending)
         files["etc/pve/cluster.conf.new"] = *world.pending;
     for (const Guest &guest : world.guests) {
@@ -291,7 +299,7 @@ Files quorumFiles(const World &world, Time now)
     files["etc/hostname"] = world.quorum.name + "\n";
     if (world.quorum.stage != Stage::Up)
         return files;
-    files["proc/uptime"] = uptime(world.quorum.upSince, now);
+    files["proc/uptime"] = uptimeFile(world.quorum.upSince, now);
     const auto seconds = static_cast<std::uint64_t>(now.count() / 1000);
     addInterface(files,
                  {"eth0", "00:1e:67:3a:0f:10", 1000, linkUp(world, "lan:quorum"),
@@ -303,7 +311,7 @@ Files quorumFiles(const World &world, Time now)
 
 void addKernelFiles(Files &files, const World &world, const Node &self, Time now)
 {
-    files["proc/uptime"] = uptime(self.upSince, now);
+    files["proc/uptime"] = uptimeFile(self.upSince, now);
     files["proc/sys/kernel/random/boot_id"]
         = stringPrintf("5b1e0c7a-000%d-4000-8000-%012d\n", self.id, self.boots);
     addNetwork(files, world, self, now);

@@ -19,4 +19,11 @@ Files filesOf(const World &world, const std::string &machine, Time now);
 // The uptime, the boot ID and the network interfaces of a node that is up.
 void addKernelFiles(Files &files, const World &world, const Node &self, Time now);
 
+// Single files of a node that is up, which are much cheaper than all of them.
+std::string vmlistFile(const World &world);
+std::string storageFile(const World &world);
+std::string clusterConfFile(const World &world, const Node &self); // the one in /etc/pve
+std::string meminfoFile(const World &world, const Node &self);
+std::string uptimeFile(Time since, Time now);
+
 } // namespace Lab

@@ -26,6 +26,7 @@ public:
     std::vector<std::pair<Time, std::string>> takeNewLogLines() override;
 
     const World &world() const { return m_simulation.world(); }
+    Simulation &simulation() { return m_simulation; }
 
 private:
     Answer runAnswerToEnd(Answer answer, std::vector<std::string> input,
