@@ -127,7 +127,8 @@ void addVolumes(ProbeOutputs &outputs, const Lab::World &world, int node)
         devices << "/dev/drbd" << resource.minor << '|' << sizes << "|a--\n";
         for (const Lab::LogicalVolume &volume : group.volumes)
             volumes << volume.name << '|' << resource.volumeGroup << '|' << volume.sizeKiB * 1024
-                    << "|-wi-" << (resource.side(node).active.contains(volume.name) ? 'a' : '-')
+                    << '|' << volume.type << "wi-"
+                    << (resource.side(node).active.contains(volume.name) ? 'a' : '-')
                     << (Lab::isOpen(world, resource, node, volume.name) ? 'o' : '-') << "--|"
                     << group.seqno << '\n';
     }

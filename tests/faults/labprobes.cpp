@@ -3,6 +3,7 @@
 #include "tests/faults/labprobes.h"
 
 #include "core/stack/stacks.h"
+#include "mechanisms/fencesetup.h"
 
 namespace Faults
 {
@@ -11,6 +12,18 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+// A node asks with the password of its own cluster.conf.
+bool bmcAnswers(const Lab::World &world, int asker, int node)
+{
+    if (!Lab::bmcPath(world, asker, node))
+        return false;
+    const auto methods
+        = world.node(asker).conf.fencing ? Lab::fenceJobs(world, asker, node) : std::nullopt;
+    return !methods || methods->front().empty()
+        || Lab::inputValue(methods->front().front().input, "passwd")
+        == world.node(node).bmc.password;
+}
+
 QList<Patch> contactAndPower(const Lab::World &world, int node, const Contact &contact)
 {
     const BmcFact power{
@@ -20,7 +33,7 @@ QList<Patch> contactAndPower(const Lab::World &world, int node, const Contact &c
     return {{nodeName(node),
              Workstation(),
              {ContactFact{contact}, world.node(node).bmc.powered ? power : silence}},
-            {nodeName(node), nodeName(peer), {Lab::bmcPath(world, peer, node) ? power : silence}}};
+            {nodeName(node), nodeName(peer), {bmcAnswers(world, peer, node) ? power : silence}}};
 }
 
 ContactState contactStateOf(const Lab::World &world, int node)
