@@ -6,6 +6,8 @@
 #include "render/drbdtexts.h"
 #include "tests/faults/articleprobes.h"
 
+#include <QByteArrayView>
+
 namespace Faults
 {
 namespace
@@ -19,12 +21,10 @@ std::string logFileOf(const Lab::Node &node, const std::string &path)
 // Like resources/node/drbd-log.sh, forgets all but the last 500 lines.
 std::string recentLines(const std::string &log)
 {
-    size_t start = log.size();
-    for (int lines = 0; lines <= 500; ++lines) {
-        if (start == 0 || (start = log.rfind('\n', start - 1)) == std::string::npos)
-            return log;
-    }
-    return log.substr(start + 1);
+    size_t start = 0;
+    for (auto lines = QByteArrayView(log).count('\n'); lines > 500; --lines)
+        start = log.find('\n', start) + 1;
+    return log.substr(start);
 }
 
 std::string splitPolicies(const Lab::World &world, const Lab::Node &node)
@@ -61,11 +61,12 @@ void CopyProbes::addTo(ProbeOutputs &outputs, Lab::Simulation &simulation, int n
     // The first line keeps its time until the log grows, so that the log is not parsed again.
     KernelLog &log = m_logs[node];
     const std::string lines
-        = recentLines(logFileOf(self, "var/log/kern.log.1") + logFileOf(self, "var/log/kern.log"));
+        = logFileOf(self, "var/log/kern.log.1") + logFileOf(self, "var/log/kern.log");
     if (log.output.empty() || log.lines != lines)
         log = {lines,
                "now " + std::to_string(world.wallOn(node, now)) + " +0000 "
-                   + std::to_string((now - self.upSince).count() / 1000) + ".00\n" + lines};
+                   + std::to_string((now - self.upSince).count() / 1000) + ".00\n"
+                   + recentLines(lines)};
     outputs["drbd-log"].out = log.output;
     outputs["drbd-policies"].out = splitPolicies(world, self);
     outputs["guest-tasks"].out = logFileOf(self, "var/log/pve/tasks/index");
