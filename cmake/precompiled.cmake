@@ -17,8 +17,8 @@ set(precompiled_gui ${precompiled_core} <QApplication> <QCheckBox> <QClipboard> 
     <QEvent> <QHeaderView> <QLabel> <QLineEdit> <QListWidget> <QMenu> <QPainter> <QPointer> <QPushButton>
     <QStackedWidget> <QTableView> <QToolButton> <QTreeView> <QVBoxLayout>)
 
-# clang's precompiled header contains its build folder, so ccache would treat each clone's as different. A checksum file
-# next to it identifies its content. CMake's default options also put the folder on every command line.
+# A precompiled header contains its build folder, so ccache would treat each clone's as different. A checksum file next
+# to it identifies its content. With clang, CMake's default options also put the folder on every command line.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
     # A system update changes the timestamps of headers, but ccache still returns the same precompiled header.
@@ -87,5 +87,5 @@ function(binome_precompile target)
     endif()
     get_target_property(moc Qt6::moc LOCATION)
     file(TIMESTAMP ${moc} built)
-    file(WRITE ${header}.pch.sum "${contents} Qt ${Qt6_VERSION} of ${built}")
+    file(WRITE ${header}${CMAKE_PCH_EXTENSION}.sum "${contents} Qt ${Qt6_VERSION} of ${built}")
 endfunction()
