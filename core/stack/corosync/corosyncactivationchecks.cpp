@@ -195,13 +195,15 @@ Expected<void> ExpectedMembership::checkAddedLinksOn(const NodeName &node,
                                                      const ClusterSnapshot &now) const
 {
     const CorosyncLinks *links = freshFact(now, node, &Machine::corosyncLinks);
+    // corosync lists only the peers that it reaches.
+    const bool listsPeers = links && (members.size() < 2 || !links->peers.isEmpty());
     for (const int added : addedLinks) {
         const auto isConnected = [added](const CorosyncPeer &peer) {
             return std::ranges::any_of(peer.links, [added](const CorosyncLink &link) {
                 return link.number == added && link.connected;
             });
         };
-        if (!links || !std::ranges::all_of(links->peers, isConnected))
+        if (!listsPeers || !std::ranges::all_of(links->peers, isConnected))
             return conditionNotMetError(
                 Message::tr("The new link %1 is not connected on %2. Check its addresses "
                             "and its network",

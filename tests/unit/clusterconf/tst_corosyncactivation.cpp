@@ -188,6 +188,31 @@ private slots:
         QCOMPARE(shell.errorOf(plan.steps.back()), u"pve1 counts 2 votes instead of 3"_s);
     }
 
+    void aNewLinkMustReachEveryMember()
+    {
+        ActivationRequest request;
+        request.running = QByteArray(runningOnPair).replace("ring1_addr", "# ring1_addr");
+        request.text = QByteArray(runningOnPair).replace("version: 3", "version: 4");
+        const auto errorOn = [&request](const ClusterSnapshot &now) {
+            request.openedSha256 = now.machines[pve1].configFile.value.value().sha256;
+            FixedOutputShell shell;
+            shell.snapshot = now;
+            return shell.errorOf(planActivation(request, now).steps.back());
+        };
+        const auto withPeers = [](ClusterSnapshot now, const QList<CorosyncPeer> &peers) {
+            for (const NodeName &node : {pve1, pve2})
+                now.machines[node].corosyncLinks.value = CorosyncLinks{.peers = peers};
+            return now;
+        };
+        const ClusterSnapshot pair = PvePair().snapshot();
+        const CorosyncPeer connected{.links = {{.number = 1, .connected = true}}};
+        const CorosyncPeer cut{.links = {{.number = 0, .connected = true}, {.number = 1}}};
+        QCOMPARE(errorOn(withPeers(pair, {connected})), QString());
+        QVERIFY(errorOn(withPeers(pair, {cut})).contains(u"link 1 is not connected"));
+        QVERIFY(errorOn(withPeers(pair, {})).contains(u"link 1 is not connected"));
+        QCOMPARE(errorOn(withPeers(PvePair{.dead = pve2}.snapshot(), {})), QString());
+    }
+
     void valuesAreVerifiedIfThereIsNoVersion()
     {
         const ActionPlan plan
