@@ -24937,6 +24937,10 @@
         <source>“%1” failed. Run it on that machine to see why, then try again.</source>
         <translation>«&#xa0;%1&#xa0;» a échoué. Lancez cette commande sur la machine pour en connaître la cause, puis réessayez.</translation>
     </message>
+    <message>
+        <source>Migration tested</source>
+        <translation>Migration testée</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

@@ -15,14 +15,23 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Returns the downtime of the test migration to this node, or nullopt if there was no test.
-std::optional<std::chrono::milliseconds> migrationTestDowntime(const SetupState &state,
-                                                               const NodeName &node)
+bool hasMigratedTo(const SetupState &state, const NodeName &node)
 {
-    const QString record = state.of(node).value("migration-test");
-    if (record.section(u' ', 0, 0) != FirstGuest(state.spec).name)
-        return std::nullopt;
-    return std::chrono::milliseconds(record.section(u' ', 1).toUInt());
+    return state.of(node).value("migration-test").section(u' ', 0, 0)
+        == FirstGuest(state.spec).name;
+}
+
+Message migrationTestSummary(const SetupState &state)
+{
+    std::chrono::milliseconds longest{0};
+    for (const NodeName &node : state.spec.nodeNames()) {
+        bool isKnown = false; // libvirt may not report it
+        const uint pause = state.of(node).value("migration-test").section(u' ', 1).toUInt(&isKnown);
+        if (!isKnown)
+            return Message::tr("Migration tested");
+        longest = std::max(longest, std::chrono::milliseconds(pause));
+    }
+    return Message::tr("Migration tested, %1 downtime", {longest});
 }
 
 std::vector<Step> migrationSetupSteps(const SetupState &state)
@@ -47,12 +56,9 @@ StageReport checkMigration(const SetupState &state)
     const StageReport report;
     if (!migrationSetupSteps(state).empty())
         return report.withConclusion(StageState::Ready, Message::tr("SSH keys not installed"));
-    const auto there = migrationTestDowntime(state, state.spec.nodes[0].name);
-    const auto back = migrationTestDowntime(state, state.spec.nodes[1].name);
-    if (there && back)
-        return report.withConclusion(
-            StageState::Done,
-            Message::tr("Migration tested, %1 downtime", {std::max(*there, *back)}));
+    if (hasMigratedTo(state, state.spec.nodes[0].name)
+        && hasMigratedTo(state, state.spec.nodes[1].name))
+        return report.withConclusion(StageState::Done, migrationTestSummary(state));
     if (!surveyedReplica(state.of(state.spec.nodes[0].name)).isInSync())
         return {.state = StageState::Waiting,
                 .summary = Message::tr("Requires replicated storage")};

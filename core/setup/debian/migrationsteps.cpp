@@ -46,7 +46,7 @@ constexpr auto recordMigrationScript
     = R"sh(job=$(LC_ALL=C virsh --connect qemu:///system domjobinfo --completed --keep-completed "$1")
 echo "$job" | grep 'Incoming migration' || { echo "$1 was restarted instead of migrated" >&2; exit 1; }
 pause=$(echo "$job" | awk '/^Total downtime:/ { print $3 }')
-crm_attribute --node "$2" --name binome-migration-test --update "$1 ${pause:-0}")sh";
+crm_attribute --node "$2" --name binome-migration-test --update "$1 ${pause:-unknown}")sh";
 
 // Only the key itself is taken from a node's output, never options or further lines.
 Expected<QString> extractPublicKey(const CommandOutput &output)

@@ -148,6 +148,16 @@ private slots:
         QCOMPARE(confirmationsOf(moments).size(), 10);
     }
 
+    void onlyAMeasuredDowntimeIsShown()
+    {
+        const auto summaryWith = [](const char *there, const char *back) {
+            const SetupState state = momentWithKeys(n1).with("migration-test", there, back).state;
+            return logText(checkStage(*stageNamed(u"migration"_s), state).summary);
+        };
+        QVERIFY(summaryWith("vm1 40", "vm1 75").contains(u"75"));
+        QCOMPARE(summaryWith("vm1 40", "vm1 unknown"), u"Migration tested"_s);
+    }
+
     void theConfirmationShowsTheLaterStepsAndWarnings()
     {
         const ActionPlan plan = SetupMoment{SetupSample::drbdPair("disks")}.job();
