@@ -101,6 +101,28 @@ QString previewsOf(const ActionPlan &plan)
         previews << step.info.preview;
     return previews.join(u'\n');
 }
+
+// Answers each command with the next output, and ends a wait when there are no more.
+class StatusShell : public Shell
+{
+public:
+    explicit StatusShell(QByteArrayList outputs) : m_outputs(std::move(outputs)) { }
+
+    Expected<CommandOutput> run(const NodeName &, const Command &) override
+    {
+        const QByteArray output = m_outputs.takeFirst();
+        return CommandOutput{.exitCode = output.isEmpty() ? 1 : 0, .out = output};
+    }
+    Expected<PowerState> power(const BmcRoute &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
+    SnapshotPtr freshSnapshot() override { return std::make_shared<ClusterSnapshot>(); }
+    bool sleepFor(std::chrono::milliseconds) override { return !m_outputs.isEmpty(); }
+    void reportProgress(const StepProgress &) override { }
+
+private:
+    QByteArrayList m_outputs;
+};
 } // namespace
 
 class TstZfsDisk : public QObject
@@ -118,6 +140,36 @@ private slots:
             "zpool replace rpool 13229236587590793709 /dev/sdc3"_s,
             QRegularExpression::DotMatchesEverythingOption);
         QVERIFY2(previewsOf(plan).contains(order), qPrintable(previewsOf(plan)));
+    }
+
+    void theResilverIsDoneOnlyWithAWholePool_data()
+    {
+        QTest::addColumn<QByteArrayList>("outputs");
+        QTest::addColumn<QString>("error");
+        const QByteArray members = "\t  70  ONLINE  0  0  0\n\t    71  ONLINE  0  0  0\n"
+                                   "\t    72  ONLINE  0  0  0\n";
+        const QByteArray whole = statusWith(members, {});
+        const QByteArray damaged = QByteArray(whole).replace("No known data errors",
+                                                             "2 data errors, use '-v' for a list");
+        const QByteArray running = QByteArray(whole).replace(
+            "config:", "  scan: resilver in progress since Sun Mar  1 02:14:05 2026\nconfig:");
+        QTest::newRow("finished") << QByteArrayList{running, whole} << QString();
+        QTest::newRow("after a failed read") << QByteArrayList{{}, whole} << QString();
+        QTest::newRow("data errors") << QByteArrayList{running, damaged} << u"not repair"_s;
+        QTest::newRow("running") << QByteArrayList{running} << u"not finished"_s;
+        QTest::newRow("old disk") << QByteArrayList{statusWith(members)} << u"not finished"_s;
+        QTest::newRow("unreadable") << QByteArrayList{running, {}} << u"not finished"_s;
+    }
+
+    void theResilverIsDoneOnlyWithAWholePool()
+    {
+        QFETCH(const QByteArrayList, outputs);
+        QFETCH(const QString, error);
+        const Step wait = DegradedNode().planWith(candidate("sdc", blankDisk)).steps.back();
+        StatusShell shell(outputs);
+        const Expected<void> done = wait.verify(shell);
+        const QString said = done ? QString() : logText(done.error().what);
+        QVERIFY2(done.has_value() == error.isEmpty() && said.contains(error), qPrintable(said));
     }
 
     void aDiskOfTheSameSizeFitsAFullTable()
