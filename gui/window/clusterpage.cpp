@@ -258,8 +258,7 @@ void ClusterPage::refresh()
     if (m_clusters.isTraining())
         m_exercises->show(cluster->view);
     refreshFailover();
-    if (ConfPanel *panel = m_configurations->panel(cluster->name))
-        panel->show(cluster->view);
+    m_configurations->refresh();
 }
 
 void ClusterPage::prepareGuestRowsIfShown()

@@ -4,9 +4,12 @@
 
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionsheet.h"
+#include "gui/base/clustersource.h"
+#include "gui/configuration/confactivation.h"
 #include "gui/configuration/confdrafts.h"
 #include "gui/configuration/confpages.h"
 #include "gui/configuration/confpanel.h"
+#include "gui/window/openclusters.h"
 
 namespace Gui
 {
@@ -17,8 +20,20 @@ Configurations::Configurations(const Theme &theme, ActionCenter &center, QWidget
 
 void Configurations::add(const QString &cluster, ClusterSource &source)
 {
-    if (m_panels.contains(cluster))
-        return;
+    if (!m_sources.contains(cluster))
+        m_sources.insert(cluster, &source);
+}
+
+ConfPanel *Configurations::panel(const QString &cluster)
+{
+    if (ConfPanel *built = m_panels.value(cluster))
+        return built;
+    ClusterSource *source = m_sources.value(cluster);
+    return source ? buildPanel(cluster, *source) : nullptr;
+}
+
+ConfPanel *Configurations::buildPanel(const QString &cluster, ClusterSource &source)
+{
     auto *panel = new ConfPanel(m_theme, source, this);
     m_panels.insert(cluster, panel);
     addWidget(panel);
@@ -30,27 +45,48 @@ void Configurations::add(const QString &cluster, ClusterSource &source)
                     connect(sheet, &ActionSheet::closed, panel, &ConfPanel::endReview);
                 }
             });
+    if (cluster == m_current) {
+        setCurrentWidget(panel);
+        refresh();
+    }
+    return panel;
 }
 
 void Configurations::remove(const QString &cluster)
 {
+    m_sources.remove(cluster);
     delete m_panels.take(cluster);
 }
 
 void Configurations::setCurrent(const QString &cluster)
 {
-    if (ConfPanel *clusterPanel = panel(cluster))
-        setCurrentWidget(clusterPanel);
+    m_current = cluster;
+    if (ConfPanel *current = isVisible() ? panel(cluster) : m_panels.value(cluster))
+        setCurrentWidget(current);
+}
+
+void Configurations::refresh()
+{
+    if (ConfPanel *current = m_panels.value(m_current))
+        current->show(m_sources.value(m_current)->monitor().view());
+}
+
+QString Configurations::activationDisabledReason() const
+{
+    if (const ConfPanel *current = m_panels.value(m_current))
+        return current->activationDisabledReason();
+    return m_sources.contains(m_current) ? ConfActivation::tr("There are no changes.")
+                                         : OpenClusters::noClusterMessage();
 }
 
 void Configurations::requestHaRecipe(int guest, bool underHa)
 {
-    auto *panel = qobject_cast<ConfPanel *>(currentWidget());
-    if (!panel)
+    ConfPanel *current = panel(m_current);
+    if (!current)
         return;
-    panel->showPage(ConfPage::Form);
-    panel->openRecipeWhenReady(underHa ? ConfRecipeId::GuestUnderHa : ConfRecipeId::GuestOutOfHa,
-                               guest);
+    current->showPage(ConfPage::Form);
+    current->openRecipeWhenReady(underHa ? ConfRecipeId::GuestUnderHa : ConfRecipeId::GuestOutOfHa,
+                                 guest);
 }
 
 QStringList Configurations::drafts() const
@@ -83,5 +119,11 @@ void Configurations::focusInEvent(QFocusEvent *event)
     QStackedWidget::focusInEvent(event);
     if (auto *panel = qobject_cast<ConfPanel *>(currentWidget()))
         panel->focusPage();
+}
+
+void Configurations::showEvent(QShowEvent *event)
+{
+    QStackedWidget::showEvent(event);
+    setCurrent(m_current);
 }
 } // namespace Gui

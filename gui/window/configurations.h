@@ -18,7 +18,7 @@ class ConfPanel;
 class Theme;
 
 // One cluster.conf panel per open cluster, so that a draft survives switching to another cluster.
-// Drafts exist only in their panel.
+// Drafts exist only in their panel. A panel takes 2 MiB, so it is built when it is first needed.
 class Configurations : public QStackedWidget
 {
     Q_OBJECT
@@ -29,7 +29,9 @@ public:
     void remove(const QString &cluster);
     void setCurrent(const QString &cluster);
     // Returns null if the cluster is not open.
-    ConfPanel *panel(const QString &cluster) const { return m_panels.value(cluster); }
+    ConfPanel *panel(const QString &cluster);
+    void refresh(); // the current panel
+    QString activationDisabledReason() const; // of the current cluster; empty if it is available
     void requestHaRecipe(int guest, bool underHa); // in the current panel
 
     QStringList drafts() const; // clusters with changes that were not activated
@@ -40,12 +42,17 @@ public:
 
 protected:
     void focusInEvent(QFocusEvent *event) override; // passes the focus to the current page
+    void showEvent(QShowEvent *event) override;
 
 private:
+    ConfPanel *buildPanel(const QString &cluster, ClusterSource &source);
+
     const Theme &m_theme;
     ActionCenter &m_center;
     QWidget &m_window; // the main window, also while the panel is detached
+    QMap<QString, ClusterSource *> m_sources; // by cluster
     QMap<QString, ConfPanel *> m_panels; // by cluster
+    QString m_current;
     QPointer<QDialog> m_question; // null unless the prompt is open
 };
 } // namespace Gui

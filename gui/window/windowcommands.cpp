@@ -22,6 +22,7 @@
 #include "gui/training/training.h"
 #include "gui/window/actionmenus.h"
 #include "gui/window/allclusterspage.h"
+#include "gui/window/configurations.h"
 #include "gui/window/helpdialog.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/panel.h"
@@ -267,10 +268,8 @@ void WindowCommands::updateDisabledReasons() const
     m_actions.setReason(ActionId::Reconnect, reconnectDisabledReason());
     for (const auto &[id, kind] : verbs)
         m_actions.setReason(id, m_menus.disabledReason(kind, subject));
-    const ConfPanel *draft = m_window.configuration();
     m_actions.setReason(ActionId::ActivateConfiguration,
-                        draft ? draft->activationDisabledReason()
-                              : OpenClusters::noClusterMessage());
+                        m_window.configurations().activationDisabledReason());
     m_actions.setReason(ActionId::SplitBrain, m_menus.repairDisabledReason());
     for (const auto &[id, stage] : replacementStages)
         m_actions.setReason(id, replacementDisabledReason(id, m_window.clusters()));

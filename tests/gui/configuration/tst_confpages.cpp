@@ -85,6 +85,7 @@ class TstConfpages : public QObject
 {
     Q_OBJECT
 private slots:
+    void aPanelIsBuiltWhenItsPageIsFirstShown();
     void showsSemanticChangeWithItsEffect();
     void brokenTextIsComparedByLine();
     void storedVersionIsComparedWithoutPasswords();
@@ -228,6 +229,18 @@ void TstConfpages::brokenVersionCannotBeRestored()
     desk.select({0});
     QVERIFY(!desk.pages->history().rollBackButton().isEnabled());
     QVERIFY(desk.pages->history().rollBackButton().toolTip().contains(u"not well-formed"_s));
+}
+
+void TstConfpages::aPanelIsBuiltWhenItsPageIsFirstShown()
+{
+    Desk desk;
+    desk.window.showPanel(u"guests"_s);
+    desk.window.addCluster(u"other"_s, desk.source);
+    QCOMPARE(desk.window.findChildren<ConfPanel *>().size(), 1);
+    desk.window.showPanel(u"configuration"_s);
+    QCOMPARE(desk.window.findChildren<ConfPanel *>().size(), 2);
+    QVERIFY(desk.panel().isVisible());
+    QTRY_VERIFY(desk.panel().isOpen());
 }
 
 BINOME_TEST(TstConfpages)
