@@ -2,9 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/tabular.h"
 
+#include <QCache>
+#include <QCoreApplication>
 #include <QFontMetricsF>
+#include <QStaticText>
 
 #include <numeric>
+#include <utility>
 
 namespace Gui
 {
@@ -67,6 +71,22 @@ QString elideTabularText(const QFontMetricsF &metrics, const QString &text, qrea
     }
     return text.left(fitting) + ellipsis;
 }
+
+// Shaping takes most of the time of painting a table, whose cells repeat few words and digits.
+QStaticText shapedRun(const QFont &font, const QString &run)
+{
+    constexpr qsizetype runsKept = 500;
+    static QCache<std::pair<QFont, QString>, QStaticText> shaped(runsKept);
+    if (const QStaticText *known = shaped.object({font, run}))
+        return *known;
+    if (shaped.isEmpty()) // the fonts must not outlive the application
+        qAddPostRoutine([] { shaped.clear(); });
+    QStaticText text(QString(run).replace(u'\n', u' '));
+    text.setTextFormat(Qt::PlainText);
+    text.prepare({}, font);
+    shaped.insert({font, run}, new QStaticText(text));
+    return text;
+}
 } // namespace
 
 qreal tabularWidth(const QFontMetricsF &metrics, const QString &text)
@@ -81,11 +101,12 @@ void drawTabular(QPainter &painter, const QRectF &rect, Qt::Alignment flags, con
     if (widthOf(runs) > rect.width() + 0.5)
         runs = measureTextRuns(metrics, elideTabularText(metrics, text, rect.width()));
     qreal x = left(rect, flags, widthOf(runs));
-    const qreal base = flags & Qt::AlignTop
-        ? rect.top() + metrics.ascent()
-        : rect.top() + (rect.height() + metrics.ascent() - metrics.descent()) / 2;
+    const qreal top = flags & Qt::AlignTop
+        ? rect.top()
+        : rect.top() + (rect.height() - metrics.ascent() - metrics.descent()) / 2;
     for (const Run &run : std::as_const(runs)) {
-        painter.drawText(QPointF(x + (run.cell - run.naturalWidth) / 2, base), run.text);
+        painter.drawStaticText(QPointF(x + (run.cell - run.naturalWidth) / 2, top),
+                               shapedRun(painter.font(), run.text));
         x += run.cell;
     }
 }
