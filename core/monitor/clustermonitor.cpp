@@ -231,7 +231,12 @@ void ClusterMonitor::assessInBackground(const AssessmentRequest &request)
         followUp(request, problemCount);
         m_isAssessing = false;
         assessNextInBackground();
-        m_pool->start([outdated = std::move(outdated)] {});
+        QMetaObject::invokeMethod(
+            this,
+            [this, outdated = std::move(outdated)]() mutable {
+                m_pool->start([last = std::move(outdated)] {});
+            },
+            Qt::QueuedConnection); // after the pages, which follow in the next turn
     };
     whenDone(QtFuture::makeReadyFuture(inputFor(request)).then(m_pool, job), this, take);
 }

@@ -6,6 +6,7 @@
 #include "core/setup/setupchecks.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace Gui
 {
@@ -32,18 +33,44 @@ void OpenClusters::add(const QString &name, ClusterSource &source)
         return;
     m_clusters.push_back(std::make_unique<OpenCluster>(OpenCluster{name, &source}));
     connect(&source.monitor(), &Core::ClusterMonitor::changed, this,
-            [this, name] { emit changed(name); });
+            [this, name] { announceChange(name); });
     connect(&source.monitor().incidents(), &Core::IncidentStore::changed, this,
             [this, name, &monitor = source.monitor()] {
                 if (!monitor.isChanging())
-                    emit changed(name);
+                    announceChange(name);
             });
-    connect(&source.monitor(), &Core::ClusterMonitor::agesRefreshed, this, [this, name] {
-        if (name == m_current)
-            emit agesRefreshed();
-    });
+    connect(&source.monitor(), &Core::ClusterMonitor::agesRefreshed, this,
+            [this, name] { announceAges(name); });
     emit changed(name);
     emit listChanged();
+}
+
+// With a thousand guests, the monitor has used up this turn of the event loop on the incidents of a
+// background assessment, and may report several changes in it.
+void OpenClusters::announceChange(const QString &name)
+{
+    if (!find(name)->monitor.isAssessing())
+        return emit changed(name);
+    if (!m_unannounced.contains(name))
+        m_unannounced << name;
+    m_announcement.request();
+}
+
+void OpenClusters::announceAges(const QString &name)
+{
+    if (name != m_current)
+        return;
+    if (!m_unannounced.contains(name))
+        return emit agesRefreshed();
+    m_hasUnannouncedAges = true;
+}
+
+void OpenClusters::announceDeferred()
+{
+    while (!m_unannounced.isEmpty())
+        emit changed(m_unannounced.takeFirst());
+    if (std::exchange(m_hasUnannouncedAges, false))
+        emit agesRefreshed();
 }
 
 void OpenClusters::remove(const QString &name)
@@ -53,6 +80,7 @@ void OpenClusters::remove(const QString &name)
         return;
     disconnect(&cluster->monitor, nullptr, this, nullptr);
     disconnect(&cluster->monitor.incidents(), nullptr, this, nullptr);
+    m_unannounced.removeAll(name);
     std::erase_if(m_clusters,
                   [cluster](const auto &candidate) { return candidate.get() == cluster; });
     emit listChanged();

@@ -7,6 +7,7 @@
 #include "gui/base/clusterview.h"
 #include "gui/base/eventlog.h"
 #include "gui/base/statusstyle.h"
+#include "gui/window/deferredrefresh.h"
 
 #include <memory>
 #include <vector>
@@ -67,8 +68,15 @@ signals:
     void agesRefreshed(); // those of the current cluster
 
 private:
+    void announceChange(const QString &name);
+    void announceAges(const QString &name);
+    void announceDeferred();
+
     std::vector<std::unique_ptr<OpenCluster>> m_clusters;
     QString m_current;
     QString m_training;
+    QStringList m_unannounced; // the clusters that have changed
+    bool m_hasUnannouncedAges = false;
+    DeferredRefresh m_announcement{[this] { announceDeferred(); }};
 };
 } // namespace Gui

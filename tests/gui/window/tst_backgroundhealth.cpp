@@ -110,7 +110,7 @@ private slots:
         showGuestsOf(referenceWindow, referenceSource);
         QList<Shown> expected;
         QList<Shown> seen;
-        connect(&cluster.monitor, &Core::ClusterMonitor::changed, &window,
+        connect(&window.clusters(), &OpenClusters::changed, &window,
                 [&] { seen << shownBy(window); });
 
         const Shown before = shownBy(window);
@@ -127,8 +127,30 @@ private slots:
         QTRY_VERIFY(cluster.isCurrent());
         QVERIFY(cluster.monitor.prepared().has_value());
         QVERIFY(expected.first().guestRows != before.guestRows);
-        QCOMPARE(seen.size(), 2);
+        QTRY_COMPARE(seen.size(), 2);
         QVERIFY(seen == expected);
+    }
+
+    // The pages follow in a later turn of the event loop, which may come after a repaint.
+    void thePagesCatchUpBeforeAnyPainting()
+    {
+        HeldPool pool;
+        LiveCluster cluster(pool);
+        Theme theme;
+        MainWindow window(theme);
+        showGuestsOf(window, cluster.source);
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        const QList<Row> before = shownBy(window).guestRows;
+        QList<QList<Row>> rows;
+        connect(&cluster.monitor, &Core::ClusterMonitor::changed, &window, [&] {
+            rows << shownBy(window).guestRows;
+            window.repaint();
+            rows << shownBy(window).guestRows;
+        });
+        cluster.publish(Sample::withLostNode(1, 0));
+        QTRY_COMPARE(rows.size(), 2);
+        QVERIFY(rows.first() == before);
+        QVERIFY(rows.last() != before);
     }
 
     void aButtonHasThePlanOfTheShownSnapshot_data()
