@@ -8,7 +8,9 @@
 
 namespace Gui
 {
-DeferredRefresh::DeferredRefresh(std::function<void()> refresh) : m_refresh(std::move(refresh)) { }
+DeferredRefresh::DeferredRefresh(std::function<void()> refresh) : m_refresh(std::move(refresh))
+{
+}
 
 void DeferredRefresh::request()
 {

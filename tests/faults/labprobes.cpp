@@ -5,6 +5,8 @@
 #include "core/stack/stacks.h"
 #include "mechanisms/fencesetup.h"
 
+#include <QCache>
+
 namespace Faults
 {
 using namespace Core;
@@ -34,6 +36,26 @@ QList<Patch> contactAndPower(const Lab::World &world, int node, const Contact &c
              Workstation(),
              {ContactFact{contact}, world.node(node).bmc.powered ? power : silence}},
             {nodeName(node), nodeName(peer), {bmcAnswers(world, peer, node) ? power : silence}}};
+}
+
+// The trials of a test replay the same events until their fault, so most results were parsed
+// before.
+Patch parsedOnce(const ProbeResult &result)
+{
+    constexpr qsizetype bytesKept = 8 << 20;
+    static QCache<QByteArray, Patch> parsed(bytesKept);
+    const QByteArray key = QByteArrayList{result.machine.text().toUtf8(),
+                                          result.probe.text().toUtf8(),
+                                          QByteArray::number(result.at.toMSecsSinceEpoch()),
+                                          QByteArray::number(result.exitCode),
+                                          result.errors,
+                                          result.output}
+                               .join('\0');
+    if (const Patch *known = parsed.object(key))
+        return *known;
+    const Patch patch = probeOf(result.probe)->read(result);
+    parsed.insert(key, new Patch(patch), key.size());
+    return patch;
 }
 
 ContactState contactStateOf(const Lab::World &world, int node)
@@ -103,13 +125,12 @@ QList<Patch> LabProbes::pollNode(int node, const QDateTime &now)
         if (!isFirst && last->second.exit == answer.exit && last->second.out == answer.out)
             continue;
         last->second = answer;
-        const ProbeId probe(QString::fromStdString(id));
-        patches << probeOf(probe)->read({.machine = nodeName(node),
-                                         .probe = probe,
-                                         .exitCode = answer.exit,
-                                         .output = QByteArray::fromStdString(answer.out),
-                                         .errors = QByteArray::fromStdString(answer.err),
-                                         .at = now});
+        patches << parsedOnce({.machine = nodeName(node),
+                               .probe = ProbeId(QString::fromStdString(id)),
+                               .exitCode = answer.exit,
+                               .output = QByteArray::fromStdString(answer.out),
+                               .errors = QByteArray::fromStdString(answer.err),
+                               .at = now});
     }
     return patches;
 }
