@@ -210,9 +210,8 @@ void TstConfpages::missingPasswordIsAskedFor()
                   .replace("s3cret", "n3w"));
     QVERIFY(desk.waitUntilLoaded());
     desk.pages->rollBack(1);
-    ConfPasswords *dialog = nullptr;
-    QTRY_VERIFY_WITH_TIMEOUT((dialog = desk.window.findChild<ConfPasswords *>()) != nullptr,
-                             20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(desk.window.findChild<ConfPasswords *>(), 20'000);
+    auto *dialog = desk.window.findChild<ConfPasswords *>();
     dialog->field(0).setText(u"typed"_s);
     QCOMPARE(dialog->field(0).echoMode(), QLineEdit::Password);
     dialog->accept();
