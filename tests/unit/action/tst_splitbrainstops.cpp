@@ -49,6 +49,10 @@ private slots:
     void aResyncInTheWrongDirectionIsDisconnected();
     void anUnobservedReverseResyncFailsVerification();
     void aChangedChecksumLeavesALastingWarning();
+    void aReverseResyncThatCannotBeStoppedAsksForHelp();
+    void aVictimThatNeverConnectsIsNotLeftWaiting();
+    void aNewGenerationOfTheVictimStopsTheDiscard();
+    void differentVolumeGroupsAreNotDone();
 };
 
 void TstSplitBrainStops::cancelBeforeTheDiscardLosesNothing_data()
@@ -301,6 +305,45 @@ void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
     QCOMPARE(data.state, VerdictState::Bad);
     QCOMPARE(rendered(data.headline), u"Unexpected data change in r1"_s);
     QVERIFY(!savedVersions(shell.snap).constFirst().isRecommended());
+}
+
+void TstSplitBrainStops::aReverseResyncThatCannotBeStoppedAsksForHelp()
+{
+    RepairShell shell;
+    shell.reverses = true;
+    shell.before(u"--discard-my-data"_s,
+                 [&shell] { shell.answers[u"drbdadm disconnect r1"_s].exitCode = 10; });
+    VERIFY_FAILS(shell.repair(), "Disconnect the resource manually now");
+    QCOMPARE(repairNotices(shell.snap).value(0).kind, ProblemKind::KeptChanged);
+}
+
+// It would be overwritten whenever the link returns.
+void TstSplitBrainStops::aVictimThatNeverConnectsIsNotLeftWaiting()
+{
+    RepairShell shell;
+    shell.before(u"--discard-my-data"_s, [&shell] { peerIn(shell.snap, 1, 1).connection = alone; });
+    VERIFY_FAILS(shell.repair(), "failed to connect");
+    QCOMPARE(peerIn(shell.snap, 2, 1).connection, alone);
+}
+
+// The nodes have connected and split again, so the saved copy lacks the later writes.
+void TstSplitBrainStops::aNewGenerationOfTheVictimStopsTheDiscard()
+{
+    RepairShell shell;
+    shell.before(u"drbdadm outdate"_s, [&shell] { shell.uuids[node(2)] = "C4C4C4C4C4C4C4C4"; });
+    QVERIFY(!shell.repair().done());
+    QVERIFY(shell.hasSent("drbdadm outdate"));
+    QVERIFY(!shell.hasSent("--discard-my-data") && !shell.hasSent("invalidate"));
+}
+
+void TstSplitBrainStops::differentVolumeGroupsAreNotDone()
+{
+    RepairShell shell(split());
+    shell.before(u"vgscan"_s, [&shell] {
+        for (VolumeGroup &group : shell.snap.machines[node(2)].volumeGroups.value.value())
+            ++group.seqno;
+    });
+    VERIFY_FAILS(shell.repair(discarding(2)), "volume groups on node2 and node1 differ");
 }
 
 BINOME_TEST(TstSplitBrainStops)

@@ -177,6 +177,18 @@ private slots:
         VERIFY_FAILS(pair.repair(), "drbd1 on node1 changed");
     }
 
+    void aDiskOfUnknownSizeIsNeverCalledUnchanged()
+    {
+        Pair pair;
+        drbd(pair.snap, 1, 1).role = Role::Secondary;
+        pair.beforeCommand = [](FakeShell &shell, const QString &line) {
+            if (line.contains(u"/sys/block/drbd1/size") && shell.sent.last().startsWith(u"node1"))
+                shell.answers[line].exitCode = 0;
+        };
+        VERIFY_FAILS(pair.repair(), "node1 does not report the size of /dev/vdb");
+        QVERIFY(!pair.hasSent("--discard-my-data"));
+    }
+
     // A promotion while disconnected would call the fence-peer handler.
     void aSecondaryWithFencingIsNotPromotedForReading()
     {
