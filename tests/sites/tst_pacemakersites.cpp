@@ -57,7 +57,8 @@ class TstPacemakerSites : public QObject
                 result.machine = name;
                 patches << Testing::patchOf(result);
             };
-            snapshot.machines.insert(name, {.name = name, .contact = {ContactState::Connected}});
+            snapshot.machines[name].name = name;
+            snapshot.machines[name].contact = {ContactState::Connected};
             patches << Patch{
                 name, Observer(name), {ProvidersFact{{u"corosync"_s, u"pacemaker"_s}}}};
             read(u"corosync-conf"_s, site.quorum.configuration().toUtf8());

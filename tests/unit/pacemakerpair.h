@@ -66,7 +66,8 @@ struct Outputs {
         QList<Patch> patches;
         for (auto node = byNode.cbegin(); node != byNode.cend(); ++node) {
             const NodeName &name = node.key();
-            snapshot.machines.insert(name, {.name = name, .contact = {ContactState::Connected}});
+            snapshot.machines[name].name = name;
+            snapshot.machines[name].contact = {ContactState::Connected};
             patches << Patch{
                 name,
                 Observer(name),

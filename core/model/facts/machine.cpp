@@ -4,6 +4,14 @@
 
 namespace Core
 {
+Machine::Machine() = default;
+Machine::Machine(const Machine &other) = default;
+Machine::Machine(Machine &&other) noexcept = default;
+Machine &Machine::operator=(const Machine &other) = default;
+Machine &Machine::operator=(Machine &&other) noexcept = default;
+Machine::~Machine() = default;
+bool Machine::operator==(const Machine &other) const = default;
+
 EvidenceRef evidenceOf(const Machine &machine, const DrbdResource &side)
 {
     EvidenceRef evidence = machine.drbd.evidence;

@@ -222,6 +222,15 @@ struct BmcEndpoint {
 // Everything that one machine reports about itself and the cluster, and its BMC's state by
 // observer.
 struct Machine {
+    // Defined once, because each of them instantiates thousands of templates.
+    Machine();
+    Machine(const Machine &other);
+    Machine(Machine &&other) noexcept;
+    Machine &operator=(const Machine &other);
+    Machine &operator=(Machine &&other) noexcept;
+    ~Machine();
+    bool operator==(const Machine &other) const;
+
     NodeName name;
     MachineKind kind = MachineKind::Node;
     QString address;
@@ -296,7 +305,6 @@ struct Machine {
     Views<BmcState> bmc; // this machine's BMC, by observer
     std::optional<PowerRequest> order; // kept until the machine responds again
     QMap<int, double> moves; // outgoing migrations started by this console, by guest: 0 to 1
-    friend bool operator==(const Machine &, const Machine &) = default;
 };
 
 // The output lines in which the machine reports its side of the resource.

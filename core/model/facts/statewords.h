@@ -23,9 +23,11 @@ template <typename State, size_t size = enumWords<State>.size()> QString word(St
 // Returns the first value, Unknown, for an unrecognized name.
 template <typename State> State stateFromName(QAnyStringView word)
 {
-    const auto found = std::ranges::find_if(
-        enumWords<State>, [word](const char *name) { return word == QLatin1StringView(name); });
-    return found == enumWords<State>.end() ? State() : State(found - enumWords<State>.begin());
+    for (size_t index = 0; index < enumWords<State>.size(); ++index) {
+        if (word == QLatin1StringView(enumWords<State>[index]))
+            return State(index);
+    }
+    return State();
 }
 
 // An entry in a table that names only some states, or uses one name for several.

@@ -48,7 +48,8 @@ ClusterSnapshot underPacemaker()
     ClusterSnapshot snap;
     QList<Patch> patches;
     for (const NodeName &name : {NodeName(u"n1"_s), NodeName(u"n2"_s)}) {
-        snap.machines.insert(name, {.name = name, .contact = {ContactState::Connected}});
+        snap.machines[name].name = name;
+        snap.machines[name].contact = {ContactState::Connected};
         patches << Patch{name, Observer(name), {ProvidersFact{{u"corosync"_s, u"pacemaker"_s}}}};
         for (const auto &[probe, file] : {std::pair(u"corosync-quorum"_s, u"/3.1/healthy.in"_s),
                                           std::pair(u"crm-mon"_s, u"/2.1/healthy.in"_s)}) {

@@ -106,9 +106,12 @@ private slots:
     void anUnreadableNodeExplainsWhatIsUnknown()
     {
         ProbedPair pair;
-        for (const NodeName &name : {pve1, pve2})
-            pair.snapshot.machines[name]
-                = {.name = name, .contact = {ContactState::Connected, {}, refusedQuery()}};
+        for (const NodeName &name : {pve1, pve2}) {
+            Machine unread;
+            unread.name = name;
+            unread.contact = {ContactState::Connected, {}, refusedQuery()};
+            pair.snapshot.machines[name] = unread;
+        }
         Problems roots = pair.health().problems;
         roots.removeIf([](const Problem &problem) {
             return problem.isAdvice() || !problem.explainedBy.isEmpty();

@@ -226,7 +226,9 @@ private slots:
 
     void aDiskIsNamedByItsSerialNumberOnlyWhileItIsPresent()
     {
-        Machine node{.name = pve1, .contact = {ContactState::Connected}};
+        Machine node;
+        node.name = pve1;
+        node.contact = {ContactState::Connected};
         node.smart.value = SmartStatus{{{u"sda"_s, SmartState::Passed, u"S1"_s, Bytes{512LL << 30}},
                                         {u"sdaa"_s, SmartState::Passed, u"S2"_s},
                                         {u"nvme0n1"_s, SmartState::Passed, u"S3"_s}}};
