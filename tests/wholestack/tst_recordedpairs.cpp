@@ -96,12 +96,15 @@ private:
 ClusterSnapshot withoutMemory(ClusterSnapshot snapshot)
 {
     for (Machine &machine : snapshot.machines) {
-        if (!isMachineReachable(machine))
-            machine = {.name = machine.name,
-                       .kind = machine.kind,
-                       .address = machine.address,
-                       .contact = {machine.contact.state},
-                       .bmc = machine.bmc};
+        if (isMachineReachable(machine))
+            continue;
+        Machine unseen;
+        unseen.name = machine.name;
+        unseen.kind = machine.kind;
+        unseen.address = machine.address;
+        unseen.contact = {machine.contact.state};
+        unseen.bmc = machine.bmc;
+        machine = unseen;
     }
     return snapshot;
 }
