@@ -9,7 +9,6 @@
 
 #include <QCryptographicHash>
 
-#include <ranges>
 #include <sstream>
 
 namespace Faults
@@ -20,9 +19,10 @@ namespace
 std::string withFileName(const std::string &file, const std::string &text)
 {
     std::string output;
-    for (const auto line : std::views::split(text, '\n')) {
+    std::istringstream lines(text); // at each poll, where std::views::split is too slow unoptimized
+    for (std::string line; std::getline(lines, line);) {
         if (!line.empty())
-            output.append(file).append(":").append(line.begin(), line.end()).append("\n");
+            output.append(file).append(":").append(line).append("\n");
     }
     return output;
 }

@@ -6,4 +6,4 @@ endif()
 binome_test_folder(histories LIBS labprobes TIMEOUT 1200
     LONG tst_repairfaults tst_repairhistories
     SOURCES history.cpp operator.cpp oracle.cpp oraclerules.cpp randomevents.cpp randomhistory.cpp
-        virtualcluster.cpp virtualconsole.cpp virtualfiles.cpp writebook.cpp)
+        virtualcluster.cpp virtualconsole.cpp virtualfiles.cpp)
