@@ -36,6 +36,6 @@ QString delayKeyOf(const IncidentCondition &condition)
 
 QString problemCodeOf(const QString &id)
 {
-    return id.section(u':', 0, 0);
+    return id.left(id.indexOf(u':'));
 }
 } // namespace Core

@@ -37,8 +37,8 @@ constexpr auto sshReconnectsWithin = 30s;
 QList<CauseEvidence> causeEvidenceFrom(const Message &text, const QList<EvidenceRef> &outputs)
 {
     QList<CauseEvidence> evidence;
-    for (const EvidenceRef &output : outputs.mid(0, 3))
-        evidence << CauseEvidence{text, output};
+    for (qsizetype i = 0; i < std::min<qsizetype>(outputs.size(), 3); ++i)
+        evidence << CauseEvidence{text, outputs[i]};
     return evidence;
 }
 
@@ -382,10 +382,11 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
 {
     const Problems dependents = downDependentsIn(view.health.problems);
     Conditions conditions;
+    conditions.reserve(view.health.problems.size());
     for (const Problem &problem : view.health.problems) {
         if (problem.isAdvice() || problem.isPassing)
             continue;
-        for (IncidentCondition condition : conditionsOfProblem(problem, view, context)) {
+        for (IncidentCondition &condition : conditionsOfProblem(problem, view, context)) {
             condition.problem = problem.id();
             condition.source = &problem;
             condition.nextStep = problem.nextStep;
@@ -399,7 +400,8 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
             conditions << std::move(condition);
         }
     }
-    std::ranges::stable_sort(conditions, {}, openingOrder);
+    if (!std::ranges::is_sorted(conditions, {}, openingOrder)) // a thousand are slow to move
+        std::ranges::stable_sort(conditions, {}, openingOrder);
     return conditions;
 }
 

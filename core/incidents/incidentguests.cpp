@@ -9,7 +9,7 @@ namespace Core
 void noteGuestName(IncidentRecord &record, int id, const VmName &name)
 {
     const QString guest = shortGuestName(id, name);
-    if (guest != longGuestName(id, name) && !record.guestNames.contains(guest))
+    if (!record.guestNames.contains(guest) && guest != longGuestName(id, name))
         record.guestNames.insert(guest, name.text());
 }
 

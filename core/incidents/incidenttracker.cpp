@@ -424,7 +424,7 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
         : IncidentTopology();
     TrackedIncident &incident
         = m_incidents.emplace_back(condition, from, moment, predictionsBefore(from), before);
-    incident.followOutages(m_outages.all(), moment);
+    incident.addOutages(m_outages.all(), moment);
     if (!m_healthy.snapshot)
         incident.inferOutages(moment.view);
     // Failover is often found not ready when another incident ends. Earlier events belong to that
@@ -552,8 +552,8 @@ IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
     for (const IncidentCondition &condition : conditions) {
         TrackedIncident *incident = incidentFor(condition, moment);
         const QString cover = stopOrBootIncidentId(moment.now);
-        const bool isCovered = ClusterStop::involves(condition)
-            && (m_stop.isPlanned(moment.now) || (!incident && !cover.isEmpty()));
+        const bool isCovered = (m_stop.isPlanned(moment.now) || (!incident && !cover.isEmpty()))
+            && ClusterStop::involves(condition);
         if (isCovered) {
             if (incident && incident->seemsRecovered()) // the stop does not prolong it
                 std::exchange(incident, nullptr)->end(moment);

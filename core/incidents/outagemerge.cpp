@@ -4,6 +4,8 @@
 
 #include "core/model/facts/firstof.h"
 
+#include <QHash>
+
 #include <algorithm>
 #include <cstdlib>
 #include <functional>
@@ -69,21 +71,26 @@ bool isSameOutage(const IncidentOutage &a, const IncidentOutage &b)
 void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others)
 {
     QList<IncidentOutage> unpaired = outages; // each outage can match only one other
+    QHash<QString, QList<qsizetype>> indexesByGuest;
+    for (qsizetype index = 0; index < outages.size(); ++index)
+        indexesByGuest[outages.at(index).guest] << index;
     for (const IncidentOutage &other : others) {
-        IncidentOutage *known = firstOf(outages, [&other](const IncidentOutage &outage) {
-            return isSameOutage(outage, other);
-        });
+        QList<qsizetype> &indexes = indexesByGuest[other.guest];
+        const qsizetype *known = firstOf(
+            indexes, [&](qsizetype index) { return isSameOutage(outages.at(index), other); });
         if (known) {
-            completeOutage(*known, other);
+            completeOutage(outages[*known], other);
             continue;
         }
         const auto copy = std::ranges::find_if(unpaired, [&](const IncidentOutage &outage) {
             return isTimeShiftedDuplicate(outage, other, others);
         });
-        if (copy == unpaired.end())
-            outages << other;
-        else
+        if (copy != unpaired.end()) {
             unpaired.erase(copy);
+            continue;
+        }
+        indexes << outages.size();
+        outages << other;
     }
 }
 } // namespace Core

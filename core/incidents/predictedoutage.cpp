@@ -8,9 +8,7 @@ namespace Core
 {
 const Prediction *predictionForLossOf(const QList<Prediction> &predictions, const NodeName &node)
 {
-    return firstOf(predictions, [&node](const Prediction &prediction) {
-        return prediction.failures == QList<Failure>{{FailureKind::Hang, node}};
-    });
+    return firstWith(predictions, &Prediction::failures, QList<Failure>{{FailureKind::Hang, node}});
 }
 
 // The timeline counts until the guest responds. Its boot is not part of the measured outage, which

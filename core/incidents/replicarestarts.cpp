@@ -102,11 +102,13 @@ void ReplicaRestarts::recordGuestDown(int guest, const NodeName &host)
 void ReplicaRestarts::observe(const ClusterView &view)
 {
     const ClusterSnapshot &snapshot = *view.snapshot;
+    QList<NodeName> absent = snapshot.machines.keys();
+    absent.removeIf([&](const NodeName &node) { return !hasLeftCluster(node, snapshot); });
     for (auto down = m_down.begin(); down != m_down.end(); ++down) {
         const GuestView *guest = guestOf(view, down.key());
         if (guest && !guest->home.isEmpty() && guest->home != down->host)
             down->wasElsewhere = true;
-        if (hasLeftCluster(down->host, snapshot)) {
+        if (absent.contains(down->host)) {
             down->replicaAt = std::max(
                 down->replicaAt,
                 replicaTimeOn(peerOf(snapshot, down->host), down.key(), down->host, snapshot));

@@ -84,7 +84,7 @@ bool mayFollowAbsence(const QString &problem)
         = QStringLiteral(
               "data.newerWrites replica.failing replica.overdue replica.unknown replica.first-run")
               .split(u' ');
-    return codes.contains(problem.section(u':', 0, 0));
+    return codes.contains(problemCodeOf(problem));
 }
 
 bool isCausedBy(const IncidentRecord &record, const Problem &problem, const Problems &all)
@@ -482,9 +482,8 @@ void TrackedIncident::updateTopologyIfGuestsWentDown(qsizetype earlierDownCount,
         m_record.during = incidentTopologyOf(moment.view, moment.now);
 }
 
-void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
+void TrackedIncident::addOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
 {
-    const qsizetype downCount = m_outages.down().size();
     for (const GuestOutage &outage : outages) {
         if (isOpen() && isCauseOf(outage, moment))
             addOutage(outage, moment);
@@ -494,6 +493,12 @@ void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const Tra
         for (const GuestOutage &outage : isOpen() ? stopped : QList<GuestOutage>())
             addOutage(outage, moment);
     }
+}
+
+void TrackedIncident::followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment)
+{
+    const qsizetype downCount = m_outages.down().size();
+    addOutages(outages, moment);
     updateTopologyIfGuestsWentDown(downCount, moment);
     if (m_outages.closeEnded(m_record, moment))
         m_dataLoss.describe(m_record);

@@ -61,6 +61,8 @@ public:
 
     void addEvent(const TimedEvent &event, const TrackedMoment &moment);
     void addActions(const QList<JournalEntry> &actions);
+    void addOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment); // its own ones
+    // Adds them too, and records which have ended.
     void followOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment);
     // Adds outages that began outside this incident, but last because of it.
     void adoptOutages(const QList<GuestOutage> &outages, const TrackedMoment &moment);

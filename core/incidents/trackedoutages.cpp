@@ -27,6 +27,7 @@ TrackedOutages::TrackedOutages(const IncidentRecord &stored)
     : m_restartsWithCurrentData(stored.outages.isEmpty())
 {
     for (const IncidentOutage &outage : stored.outages) {
+        m_indexes.insert(outage.guest, m_indexes.size());
         if (!outage.until.isValid())
             m_down << outage.guest;
     }
@@ -49,10 +50,12 @@ IncidentOutage *TrackedOutages::add(IncidentRecord &record, const GuestOutage &o
     IncidentOutage added{.guest = shortGuestName(outage.guest, outage.name),
                          .from = outage.from,
                          .until = outage.until};
-    const auto isKnown = [&added](const IncidentOutage &known) {
-        return known.guest == added.guest && (known.from >= added.from || known.until > added.from);
+    const auto isKnown = [&](qsizetype index) {
+        const IncidentOutage &known = record.outages.at(index);
+        return known.from >= added.from || known.until > added.from;
     };
-    if (m_down.contains(added.guest) || std::ranges::any_of(std::as_const(record.outages), isKnown))
+    const auto [first, last] = std::as_const(m_indexes).equal_range(added.guest);
+    if (m_down.contains(added.guest) || std::any_of(first, last, isKnown))
         return nullptr;
     noteGuestName(record, outage.guest, outage.name);
     if (outage.from.secsTo(moment.now) > failureIsNoticedWithin)
@@ -81,16 +84,21 @@ IncidentOutage *TrackedOutages::add(IncidentRecord &record, const GuestOutage &o
         m_replicas.recordGuestDown(outage.guest, outage.host);
     }
     record.from = std::min(record.from, added.from);
-    return &record.outages.emplaceBack(std::move(added));
+    return &append(record, std::move(added));
+}
+
+IncidentOutage &TrackedOutages::append(IncidentRecord &record, IncidentOutage outage)
+{
+    m_indexes.insert(outage.guest, record.outages.size());
+    return record.outages.emplaceBack(std::move(outage));
 }
 
 void TrackedOutages::infer(IncidentRecord &record, const GuestView &guest, const NodeName &host)
 {
     const QString name = shortGuestName(guest.id, guest.name);
-    if (firstWith(record.outages, &IncidentOutage::guest, name))
+    if (m_indexes.contains(name))
         return;
-    record.outages << IncidentOutage{
-        .guest = name, .from = record.from, .fromBasis = TimeBasis::Inferred};
+    append(record, {.guest = name, .from = record.from, .fromBasis = TimeBasis::Inferred});
     noteGuestName(record, guest.id, guest.name);
     m_down << name;
     m_replicas.recordGuestDown(guest.id, host);

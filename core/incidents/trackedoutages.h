@@ -8,6 +8,7 @@
 #include "core/incidents/trackedmoment.h"
 #include "core/model/health/guestoutages.h"
 
+#include <QMultiHash>
 #include <QSet>
 
 namespace Core
@@ -41,6 +42,7 @@ public:
     void forgetPredictions() { m_predictions.clear(); }
 
 private:
+    IncidentOutage &append(IncidentRecord &record, IncidentOutage outage);
     bool closeIfEnded(IncidentRecord &record, qsizetype index, const HaStatus *ha,
                       const TrackedMoment &moment);
 
@@ -48,6 +50,7 @@ private:
     bool m_restartsWithCurrentData = true;
     ReplicaRestarts m_replicas;
     RepairOutages m_repair;
+    QMultiHash<QString, qsizetype> m_indexes; // of the record's outages, by guest
     QSet<QString> m_down;
     QSet<QString> m_unobserved; // guests of m_down that may have started unnoticed
 };

@@ -382,10 +382,12 @@ bool shouldRun(const GuestView &guest)
 QList<GuestView> guestsOf(const ClusterSnapshot &snapshot)
 {
     const GuestLists lists = guestListsOf(snapshot);
+    const auto ids = guestIdsOf(snapshot);
     QList<GuestView> guests;
-    for (const int id : guestIdsOf(snapshot)) {
-        if (!isTemplate(id, snapshot))
-            guests << guestView(id, lists, snapshot);
+    guests.reserve(std::ssize(ids));
+    for (const int id : ids) {
+        if (GuestView guest = guestView(id, lists, snapshot); !guest.isTemplate)
+            guests << std::move(guest);
     }
     // The quorum node's own guests, such as a backup server, are not monitored.
     guests.removeIf([&snapshot](const GuestView &guest) {

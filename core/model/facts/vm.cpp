@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/facts/vm.h"
 
+#include <QStringBuilder>
+
 namespace Core
 {
 namespace
@@ -31,6 +33,6 @@ QString shortGuestName(int id, const VmName &name)
 QString longGuestName(int id, const VmName &name)
 {
     return id > highestPveId || name.isEmpty() ? shortGuestName(id, name)
-                                               : QString::number(id) + u' ' + name.text();
+                                               : QString(QString::number(id) % u' ' % name.text());
 }
 } // namespace Core
