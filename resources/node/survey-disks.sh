@@ -5,7 +5,7 @@
 # Part of the setup survey: the disks of a node, and the uses that the kernel and udev know of. No disk is opened,
 # so a disk without a use still requires probe-disk.sh.
 # shellcheck disable=SC2010,SC2012 # the kernel names the files in sysfs
-timeout 45 lsblk -dnrb -o NAME,TYPE,SIZE | while read -r name type size; do
+required lsblk -dnrb -o NAME,TYPE,SIZE | while read -r name type size; do
   case $type:$name in disk:drbd* | disk:zram* | disk:zd*) continue;; disk:*) ;; *) continue;; esac
   block=/sys/class/block/$name
   properties=$(udevadm info --query=property --name="/dev/$name")

@@ -6,7 +6,6 @@
 # The output of "drbdadm dump" has the shared secrets, so only numbers are taken from it.
 #
 # shellcheck disable=SC2012 # the kernel names the files in sysfs
-# shellcheck disable=SC2086 # $report is a list of options
 # Inputs: group guest resourceFile
 for program in drbdadm lvcreate virsh libvirtd qemu-system-x86_64 qemu-img; do
   ! command -v $program >/dev/null || fact program $program
@@ -16,10 +15,14 @@ holds drbd-service test -L /etc/systemd/system/multi-user.target.wants/drbd.serv
 if command -v lvcreate >/dev/null; then
   lvmconfig devices/global_filter | grep -qF 'r|^/dev/drbd|' || encoded lvm-conf cat /etc/lvm/lvm.conf
 fi
-report='--noheadings --units b --nosuffix'
-groupRow=$(required vgs $report -o vg_free,vg_tags "$group")
+# lvmRow COMMAND FIELDS NAME. LVM exits with 5 both for a fault and for a name that it does not know.
+lvmRow() {
+  { errors=$(required "$1" --noheadings --units b --nosuffix -o "$2" "$3" 2>&1 >&3); } 3>&1 ||
+    case $?$errors in 127* | *'" not found'* | *'Failed to find logical volume'*) ;; *) abandon failed "$1 $3";; esac
+}
+groupRow=$(lvmRow vgs vg_free,vg_tags "$group")
 echo "$groupRow" | { read -r free tags; fact group-free "$free"; fact group-tags "$tags"; }
-required lvs $report -o lv_size,lv_tags "$group/$guest" |
+lvmRow lvs lv_size,lv_tags "$group/$guest" |
   { read -r size tags; fact volume-size "$size"; fact volume-tags "$tags"; }
 fact volume-type "$(blkid -p -o value -s TYPE "/dev/$group/$guest")"
 # DRBD writes past the page cache of its backing device, so the read must bypass it too.

@@ -66,8 +66,10 @@ StageReport checkDiskGrowth(const SetupState &state)
     const NodeName host = hostOfGuest(state);
     const qint64 size = state.of(host).value("guest-capacity").toLongLong();
     StageReport report;
-    if (host.isEmpty() || size == 0)
+    if (host.isEmpty())
         return report.withConclusion(StageState::Waiting, Message::tr("Requires a running guest"));
+    if (size == 0) // libvirt did not answer
+        return {.summary = Message::tr("Not checked")};
     const Message summary = Message::tr("%1 has a disk of %2", {guest.name, Bytes{size}});
     if (guest.diskMebibytes * grownDiskUnit <= size)
         return report.withConclusion(StageState::Done, summary);

@@ -15,8 +15,8 @@ namespace
 {
 constexpr auto pveImageSurvey
     = R"sh(if [ -n "$image" ] && ! ls /etc/pve/nodes/*/*/"$guest.conf" >/dev/null; then
-  case $image in /*) ;; *) image=$(timeout 45 pvesm path "$image");; esac
-  fact image-size "$(timeout 45 qemu-img info "$image" | sed -n 's/^virtual size: .*(\([0-9]*\) bytes)$/\1/p')"
+  case $image in /*) ;; *) image=$(required pvesm path "$image");; esac
+  fact image-size "$(required qemu-img info "$image" | sed -n 's/^virtual size: .*(\([0-9]*\) bytes)$/\1/p')"
 fi
 )sh";
 
@@ -51,7 +51,7 @@ QByteArray pveSurvey(const SetupSpec &spec, const NodeName &machine)
     script += "needs=" + quoted(nodeScript(QStringLiteral("guest-needs.pl"))) + '\n'
         + pveGuestNeedsSurvey;
     if (const QString pool = spec.settings[zfsPoolSetting()]; !pool.isEmpty())
-        script += R"(if [ -z "$suspended" ] && ! timeout 45 zpool list )" + quoted(pool)
+        script += R"(if [ -z "$suspended" ] && ! required zpool list )" + quoted(pool)
             + " >/dev/null; then\n" + unusedDiskSurvey(spec.node(machine).settings[diskSetting()])
             + "fi\n";
     return script;

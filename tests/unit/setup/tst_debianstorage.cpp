@@ -69,7 +69,8 @@ private slots:
             "Requires replicated storage");
         row("drill", "guest", "drill vm1 42 1798330000", "Failover in 42");
         row("drill", "guest", "drill other 42 1798330000", "Failover not tested");
-        row("grow-disk", "guest", "guest-capacity", "Requires a running guest");
+        row("grow-disk", "storage", "guest-capacity", "Requires a running guest");
+        row("grow-disk", "guest", "guest-capacity", "Not checked");
         const auto host = [](const QByteArray &lines) -> QByteArray {
             return "host-settings " + lines.toBase64();
         };

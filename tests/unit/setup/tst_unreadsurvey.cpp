@@ -9,6 +9,7 @@
 
 #include <QDir>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -29,8 +30,9 @@ public:
         tool("pidof", ":");
         tool("lvcreate", ":");
         tool("timeout", R"sh(shift
+echo "$*" | head -n 1 >>"$TMPDIR/queries"
 case $* in
-  "${faultyQuery:-none}"*) exit "$faultyStatus";;
+  "${faultyQuery:-none}"*) echo "$faultyMessage" >&2; exit "$faultyStatus";;
   crm_mon*) cat "$TMPDIR/crm_mon.xml";;
   'drbdadm sh-resources') echo r1;;
 esac)sh");
@@ -61,19 +63,34 @@ esac)sh");
                                 QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
     }
 
-    Expected<MachineSurvey> survey(const QString &faultyQuery = {}, int status = 0) const
+    Expected<MachineSurvey> survey(const QString &faultyQuery = {}, int status = 0,
+                                   const QString &message = {}) const
     {
         SetupSpec spec = setupSpecOf(SetupSample::profile()).value();
         spec.settings.given[u"guestName"_s] = u"vm1"_s;
+        spec.settings.given[u"guestImage"_s] = u"local:import/vm1.qcow2"_s;
         spec.nodes[0].settings.given[u"disk"_s] = u"/dev/sdb"_s;
         const Command command = confinedCommand(m_root.path(), surveyCommand(spec, m_machine));
         QProcess process;
         process.setWorkingDirectory(m_root.path());
         process.start(command.program,
-                      QStringList{u"faultyQuery="_s + faultyQuery, u"faultyStatus=%1"_s.arg(status)}
+                      QStringList{u"faultyQuery="_s + faultyQuery, u"faultyStatus=%1"_s.arg(status),
+                                  u"faultyMessage="_s + message}
                           + command.arguments);
         process.waitForFinished();
         return parseSurvey(withoutRoot(m_root.path(), {.out = process.readAll()}), {});
+    }
+
+    // The first line of each query that has a time limit.
+    QStringList queries() const
+    {
+        static_cast<void>(survey());
+        QFile log(pathOf("queries"));
+        QStringList lines = log.open(QIODevice::ReadOnly)
+            ? QString::fromUtf8(log.readAll()).split(u'\n', Qt::SkipEmptyParts)
+            : QStringList();
+        lines.removeDuplicates();
+        return lines;
     }
 
 private:
@@ -96,7 +113,7 @@ class TstUnreadSurvey : public QObject
 {
     Q_OBJECT
 private slots:
-    void aQueryWithoutAnswerFailsTheSurvey_data()
+    void aFailedQueryFailsTheSurvey_data()
     {
         QTest::addColumn<QString>("platform");
         QTest::addColumn<QString>("query");
@@ -105,39 +122,73 @@ private slots:
             QTest::addRow("%s: %s exits with %d", platform, query, status)
                 << QString::fromLatin1(platform) << QString::fromLatin1(query) << status;
         };
-        constexpr int timedOut = 124;
-        for (const char *query :
-             {"drbdadm sh-resources", "pvs", "vgs --noheadings --units b --nosuffix -o vg_free",
-              "vgs --noheadings --units b --nosuffix -o vg_name", "lvs --noheadings --units",
-              "lvs --noheadings --separator"})
-            row("debian", query, timedOut);
         for (const char *query : {"cibadmin --query --xpath",
                                   "cibadmin --query --scope fencing-topology", "crm_attribute"})
             row("debian", query, 102);
-        for (const char *query :
-             {"cman_tool", "fence_tool", "service rgmanager", "vzlist", "iscsiadm"})
-            row("pve3", query, timedOut);
         for (const char *query : {"zpool list -H -o name,health", "zfs list -H -t filesystem",
                                   "zfs list -H -t snapshot"})
             row("pve", query, 1);
-        row("pve", "zpool import", timedOut);
-        row("quorum server", "corosync-qnetd-tool -s", timedOut);
         row("quorum server", "corosync-qnetd-tool -l", 1);
     }
-    void aQueryWithoutAnswerFailsTheSurvey()
+    void aFailedQueryFailsTheSurvey()
     {
         QFETCH(const QString, platform);
         QFETCH(const QString, query);
         QFETCH(const int, status);
         const QString error = errorOf(SurveyedFolder(platform).survey(query, status));
         QVERIFY2(error.contains(query.section(u' ', 0, 0)), qPrintable(error));
-        QCOMPARE(error.contains(u"did not reply"), status == 124);
+        QVERIFY(!error.contains(u"did not reply"));
+    }
+
+    void everyQueryThatTimesOutFailsTheSurvey_data()
+    {
+        QTest::addColumn<QString>("platform");
+        for (const char *platform : {"debian", "pve", "pve3", "quorum server"})
+            QTest::newRow(platform) << QString::fromLatin1(platform);
+    }
+    void everyQueryThatTimesOutFailsTheSurvey()
+    {
+        // A stage reports that these did not answer, and the others must remain usable. dd and
+        // get-gi read a disk, whose silence is the reason to replace it.
+        static const QRegularExpression reportedByItsStage(
+            u"^(ipmitool|stonith_admin|ssh|virsh|getent|perl|sh -c|zpool list$|dd|drbdadm get-gi)"_s);
+        QFETCH(const QString, platform);
+        const SurveyedFolder node(platform);
+        static const QStringList onDebian = SurveyedFolder().queries();
+        QStringList queries = node.queries();
+        if (platform != u"debian")
+            queries.removeIf([](const QString &query) { return onDebian.contains(query); });
+        QVERIFY(!queries.isEmpty());
+        QStringList unnoticed;
+        for (const QString &query : std::as_const(queries)) {
+            if (!query.contains(reportedByItsStage)
+                && !errorOf(node.survey(query, 124)).contains(u"did not reply"))
+                unnoticed << query;
+        }
+        QCOMPARE(unnoticed.join(u'\n'), QString());
+    }
+
+    // The messages are those of LVM 2.03, which exits with 5 for each.
+    void aFaultOfLvmIsNotAMissingVolume()
+    {
+        const SurveyedFolder node;
+        const QString group = u"vgs --noheadings --units b --nosuffix -o vg_free"_s;
+        const QString volume = u"lvs --noheadings --units"_s;
+        for (const QString &query : {group, volume}) {
+            QCOMPARE(errorOf(node.survey(query, 5, u"  Volume group \"binome\" not found"_s)),
+                     QString());
+            QCOMPARE(errorOf(node.survey(query, 127)), QString()); // LVM is not installed yet
+            QVERIFY(errorOf(node.survey(query, 5, u"  Can't get lock for binome."_s))
+                        .contains(query.first(3)));
+        }
+        QCOMPARE(
+            errorOf(node.survey(volume, 5, u"  Failed to find logical volume \"binome/vm1\""_s)),
+            QString());
     }
 
     void aQueryThatFindsNothingIsAnAnswer()
     {
         QCOMPARE(errorOf(SurveyedFolder().survey(u"cibadmin"_s, 105)), QString());
-        QCOMPARE(errorOf(SurveyedFolder().survey(u"vgs"_s, 5)), QString());
         QCOMPARE(errorOf(SurveyedFolder(u"pve"_s).survey(u"zpool import"_s, 1)), QString());
         QCOMPARE(errorOf(SurveyedFolder(u"pve3"_s).survey(u"vzlist"_s, 1)), QString());
         QCOMPARE(errorOf(SurveyedFolder(u"quorum server"_s).survey(u"corosync-qnetd"_s, 3)),
