@@ -29,10 +29,10 @@ bool deservesMark(const Problem &problem)
 }
 
 // Red means that the subject itself has failed, not that it would at the next failure.
-Tone markTone(const Problem &problem, const Subject &subject)
+Tone markTone(const Problem &problem, SubjectKind marked)
 {
     const bool isOnlyAtRisk = isFailoverProblem(problem.kind)
-        || (subject.kind == SubjectKind::Guest && problem.verdict != VerdictKind::Service);
+        || (marked == SubjectKind::Guest && problem.verdict != VerdictKind::Service);
     return isOnlyAtRisk ? Tone::Warning : toneOf(problem.state);
 }
 
@@ -61,19 +61,22 @@ SubjectStates::SubjectStates(const ClusterView &view)
     for (const Problem &problem : view.health.problems) {
         if (!deservesMark(problem))
             continue;
-        for (const Subject &subject : subjectsOf(problem)) {
-            Mark &mark = m_marks[{int(subject.kind), subject.id}];
-            if (const Tone tone = markTone(problem, subject); worse(mark.tone, tone) != mark.tone)
+        const auto worsen = [&problem](Mark &mark, SubjectKind marked) {
+            if (const Tone tone = markTone(problem, marked); worse(mark.tone, tone) != mark.tone)
                 mark = {tone, &problem};
+        };
+        if (problem.guest > 0 && guestOf(view, problem.guest)) {
+            worsen(m_guestMarks[problem.guest], SubjectKind::Guest);
+            continue;
         }
+        for (const Subject &subject : subjectsOf(problem))
+            worsen(m_marks[{int(subject.kind), subject.id}], subject.kind);
     }
 }
 
 // A problem of the whole cluster is marked on both nodes.
 QList<Subject> SubjectStates::subjectsOf(const Problem &problem) const
 {
-    if (problem.guest > 0 && guestOf(m_view, problem.guest))
-        return {guestSubject(problem.guest)};
     if (const NodeName named(problem.subject); m_view.snapshot->machines.contains(named))
         return {machineSubject(named)};
     for (const ResourceName &name : {ResourceName(problem.subject), problem.resource}) {
@@ -103,6 +106,11 @@ const Problem *SubjectStates::worstProblemOf(const Subject &subject) const
     return markOf(subject).problem;
 }
 
+const Problem *SubjectStates::worstProblemOf(const GuestView &guest) const
+{
+    return m_guestMarks.value(guest.id).problem;
+}
+
 Tone SubjectStates::toneOfMachine(const Machine &machine) const
 {
     if (isRestarting(machine))
@@ -115,7 +123,7 @@ Tone SubjectStates::toneOfMachine(const Machine &machine) const
 
 Tone SubjectStates::toneOfGuest(const GuestView &guest) const
 {
-    const Tone tone = worse(guestTone(guest), markOf(guestSubject(guest.id)).tone);
+    const Tone tone = worse(guestTone(guest), m_guestMarks.value(guest.id).tone);
     return isDownWithNode(guest) ? worse(tone, toneOf(m_outage->state)) : tone;
 }
 

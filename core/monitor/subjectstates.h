@@ -22,7 +22,9 @@ public:
     Tone toneOfMachine(const Machine &machine) const;
     Tone toneOfGuest(const GuestView &guest) const;
     Tone toneOfResource(const ReplicationView &resource) const;
-    const Problem *worstProblemOf(const Subject &subject) const; // null if it has none
+    // Null if it has none. The subject is not a guest.
+    const Problem *worstProblemOf(const Subject &subject) const;
+    const Problem *worstProblemOf(const GuestView &guest) const;
 
     bool isRestarting(const Machine &node) const; // it is away because a running job reboots it
     // The problem of an unreachable node that the cluster has dropped, unless this console has
@@ -38,12 +40,13 @@ private:
         Tone tone = Tone::Neutral;
         const Problem *problem = nullptr;
     };
-    QList<Subject> subjectsOf(const Problem &problem) const;
-    Mark markOf(const Subject &subject) const;
+    QList<Subject> subjectsOf(const Problem &problem) const; // for a problem of no known guest
+    Mark markOf(const Subject &subject) const; // not for a guest
 
     const ClusterView &m_view;
     const Problem *m_outage; // the loss of a node that has guests down; may be null
     const NodeName m_restarting;
     QHash<std::pair<int, QString>, Mark> m_marks; // by the kind and the id of the subject
+    QHash<int, Mark> m_guestMarks; // by number, which spares a string for each of a thousand guests
 };
 } // namespace Core

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/pill.h"
 
+#include "gui/base/shapedtext.h"
+
 #include <QFontMetrics>
 #include <QPainter>
 
@@ -15,9 +17,9 @@ constexpr int pillPadding = 8;
 
 QSize pillSize(const Theme &theme, const QString &text)
 {
-    const QFontMetrics metrics(theme.font(TextSize::Small, true));
-    // Advances are rounded down, which would elide a text even at its own width.
-    return {metrics.horizontalAdvance(text) + 1 + 2 * pillPadding, theme.scaled(pillHeight)};
+    const qreal width = shapedText(theme.font(TextSize::Small, true), text).width;
+    // The width may be rounded down, which would elide a text even at its own width.
+    return {qRound(width) + 1 + 2 * pillPadding, theme.scaled(pillHeight)};
 }
 
 void paintPill(QPainter &painter, const Theme &theme, const QRectF &rect, const QString &text,
@@ -32,8 +34,10 @@ void paintPill(QPainter &painter, const Theme &theme, const QRectF &rect, const 
     painter.drawRoundedRect(rect, rect.height() / 2, rect.height() / 2);
     painter.setFont(font);
     painter.setPen(toneColor(theme.colors(), tone));
-    painter.drawText(rect, Qt::AlignCenter,
-                     QFontMetrics(font).elidedText(text, Qt::ElideRight, room));
+    ShapedText shown = shapedText(font, text);
+    if (shown.width > room)
+        shown = shapedText(font, QFontMetrics(font).elidedText(text, Qt::ElideRight, room));
+    drawShaped(painter, rect, Qt::AlignCenter, shown);
     painter.restore();
 }
 } // namespace Gui

@@ -41,7 +41,7 @@ void drawWrapped(QPainter &painter, const QRect &room, Qt::Alignment alignment, 
 
 bool fitsWidth(const QFont &font, const QRect &room, const QString &text)
 {
-    return tabularWidth(QFontMetricsF(font), text) <= room.width();
+    return tabularWidth(font, text) <= room.width();
 }
 } // namespace
 
@@ -115,8 +115,8 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem &, const QModelIndex &ind
 {
     if (const QVariant explicitHint = index.data(Qt::SizeHintRole); explicitHint.isValid())
         return explicitHint.toSize();
-    const QFontMetricsF body(m_theme.font(TextSize::Body));
-    const QFontMetricsF small(m_theme.font(TextSize::Small));
+    const QFont body = m_theme.font(TextSize::Body);
+    const QFont small = m_theme.font(TextSize::Small);
     const QString fullText = index.data(Qt::DisplayRole).toString();
     const qreal text = std::max(tabularWidth(body, fullText.section(u'\n', 0, 0)),
                                 tabularWidth(small, fullText.section(u'\n', 1)));

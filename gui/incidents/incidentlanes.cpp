@@ -113,11 +113,11 @@ void IncidentLanes::addGuests(const Core::IncidentRecord &incident, const QDateT
 // Returns the area between the titles on the left and the durations on the right.
 QRectF IncidentLanes::axis() const
 {
-    const QFontMetricsF metrics(m_theme.font(TextSize::Small));
+    const QFont small = m_theme.font(TextSize::Small);
     const auto widest = [&](QString Bar::*text, qreal limit) {
         qreal width = 0;
         for (const Bar &bar : m_bars)
-            width = std::max(width, tabularWidth(metrics, bar.*text));
+            width = std::max(width, tabularWidth(small, bar.*text));
         return std::min(width + 1, limit) + barGap;
     };
     return QRectF(rect()).adjusted(widest(&Bar::title, widestBarText), 0,

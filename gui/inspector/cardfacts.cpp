@@ -191,7 +191,7 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view,
         return Core::word(*guest.service);
     if (guest.state != Core::GuestState::Running)
         return Words::guest(guest);
-    if (const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id)))
+    if (const Core::Problem *problem = states.worstProblemOf(guest))
         return riskNote(*problem);
     if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
         return CardText::tr("from %1").arg(home->node.text());
@@ -204,7 +204,7 @@ QString briefChipNote(const Core::GuestView &guest, const QString &note,
 {
     if (!guest.movingTo.isEmpty())
         return QStringLiteral("→ ") + guest.movingTo.text();
-    const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id));
+    const Core::Problem *problem = states.worstProblemOf(guest);
     return problem && note == riskNote(*problem) ? CardText::tr("at risk") : QString();
 }
 

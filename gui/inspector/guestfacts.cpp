@@ -132,7 +132,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
         facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
     facts.facts << guestFailureFacts(guest, view, source.now());
-    if (const Core::Problem *problem = states.worstProblemOf(guestSubject(guest.id)))
+    if (const Core::Problem *problem = states.worstProblemOf(guest))
         facts.facts << Fact{GuestText::tr("Problem"), Core::rendered(problem->title), facts.tone};
     facts.facts << guestLoadAndReplicaFacts(guest, *view.snapshot)
                 << Fact{GuestText::tr("Usual node"),

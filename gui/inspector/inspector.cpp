@@ -246,7 +246,7 @@ void Inspector::fillTable()
 
 void Inspector::fitRowHeights()
 {
-    const QFontMetricsF metrics(m_theme.font(TextSize::Body));
+    const QFont body = m_theme.font(TextSize::Body);
     const qreal narrow = m_table->columnWidth(1) - margins;
     const qreal totalWidth = m_table->columnWidth(0) + narrow;
     int height = 2;
@@ -254,8 +254,7 @@ void Inspector::fitRowHeights()
         const Fact &fact = m_facts.facts[row];
         const qreal room
             = isFullWidthFact(fact) ? totalWidth - (fact.tone ? signSpace : 0) : narrow;
-        const int tall
-            = m_theme.scaled(estimatedTextHeight(tabularWidth(metrics, fact.value), room));
+        const int tall = m_theme.scaled(estimatedTextHeight(tabularWidth(body, fact.value), room));
         m_table->setRowHeight(row, tall);
         height += tall;
     }

@@ -46,7 +46,7 @@ public:
         const QString value = !entry.shown ? QString()
             : entry.value.isEmpty()        ? QStringLiteral("–")
                                            : entry.value;
-        const qreal width = tabularWidth(QFontMetricsF(painter->font()), value);
+        const qreal width = tabularWidth(painter->font(), value);
         painter->setPen(entry.shown ? colors.text : colors.muted);
         drawTabular(*painter, line.adjusted(sample + margin, 0, -width - margin, 0),
                     Qt::AlignLeft | Qt::AlignVCenter, entry.curveStyle.name);

@@ -31,6 +31,21 @@ std::chrono::minutes gridStep(std::chrono::minutes range)
     }
     return 240min;
 }
+
+int laneImportance(const Lane &lane, const QDateTime &since)
+{
+    Tone worst = Tone::Neutral;
+    for (auto span = lane.spans.crbegin(); span != lane.spans.crend(); ++span) {
+        worst = worse(worst, span->tone);
+        if (worst == Tone::Bad || span->from <= since)
+            break;
+    }
+    if (worst == Tone::Bad && lane.subject.kind == SubjectKind::Machine)
+        return 4; // it explains the lanes of its guests
+    if (worst == Tone::Bad)
+        return lane.subject.kind == SubjectKind::Guest ? 3 : 2;
+    return worst == Tone::Warning ? 1 : 0;
+}
 } // namespace
 
 Timeline::Timeline(const Theme &theme, QWidget *parent) : QWidget(parent), m_theme(theme)
@@ -69,27 +84,13 @@ qreal Timeline::xOf(const QDateTime &time) const
     return axis().left() + std::clamp(part, 0.0, 1.0) * axis().width();
 }
 
-int Timeline::importance(const Lane &lane) const
-{
-    Tone worst = Tone::Neutral;
-    for (qsizetype i = 0; i < lane.spans.size(); ++i) {
-        const bool ended = i + 1 < lane.spans.size() && lane.spans[i + 1].from <= start();
-        if (!ended)
-            worst = worse(worst, lane.spans[i].tone);
-    }
-    if (worst == Tone::Bad && lane.subject.kind == SubjectKind::Machine)
-        return 4; // it explains the lanes of its guests
-    if (worst == Tone::Bad)
-        return lane.subject.kind == SubjectKind::Guest ? 3 : 2;
-    return worst == Tone::Warning ? 1 : 0;
-}
-
 QList<Lane> Timeline::visibleLanes() const
 {
     const QList<Lane> lanes = m_history ? m_history->lanes() : QList<Lane>();
     QList<std::pair<int, qsizetype>> ranked; // the most important first, then the earliest
+    const QDateTime since = start();
     for (qsizetype i = 0; i < lanes.size(); ++i)
-        ranked.emplaceBack(-importance(lanes[i]), i);
+        ranked.emplaceBack(-laneImportance(lanes[i], since), i);
     std::ranges::sort(ranked);
     ranked.resize(visibleLaneCount());
     std::ranges::sort(ranked, {}, &std::pair<int, qsizetype>::second);

@@ -42,7 +42,6 @@ private:
     qreal xOf(const QDateTime &time) const;
     QRectF axis() const;
     QList<Lane> visibleLanes() const;
-    int importance(const Lane &lane) const; // 0 to 3, by the worst state within the axis
     qreal laneStep() const; // smaller when there are many lanes
     QRectF laneRect(int index) const;
     int laneAt(const QPointF &position) const;

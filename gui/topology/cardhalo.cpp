@@ -23,6 +23,9 @@ void CardHalo::setGlow(const QColor &color, qreal strength)
 
 void CardHalo::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidget *)
 {
+    // The card covers the middle, and blending it would take most of the time of each frame.
+    const QRect all = boundingRect().toAlignedRect();
+    painter->setClipRegion(QRegion(all) - (all - QMargins(20, 20, 20, 20)), Qt::IntersectClip);
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setPen(Qt::NoPen);
     painter->setBrush(m_color);

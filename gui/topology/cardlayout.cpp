@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <utility>
 
 namespace Gui
@@ -21,14 +22,14 @@ constexpr qreal narrowestColumn = 136;
 constexpr qsizetype mostPoolRows = 2;
 
 // A single chip, or the members of a group.
-using ChipBlock = QList<ChipFacts>;
+using ChipBlock = std::span<const ChipFacts>;
 
-bool isGroupBlock(const ChipBlock &block)
+bool isGroupBlock(ChipBlock block)
 {
-    return !block.first().group.isEmpty();
+    return !block.front().group.isEmpty();
 }
 
-qreal blockHeight(const ChipBlock &block)
+qreal blockHeight(ChipBlock block)
 {
     const qreal frame = isGroupBlock(block) ? Grid::groupTitleHeight + Grid::chipGap : 0;
     return frame + chipStep * qreal(block.size());
@@ -45,7 +46,7 @@ qreal blocksHeight(const QList<ChipBlock> &blocks, int columns)
 {
     qreal height = 0;
     qsizetype singles = 0;
-    for (const ChipBlock &block : blocks) {
+    for (const ChipBlock block : blocks) {
         if (isGroupBlock(block))
             height += blockHeight(block) + rowsHeight(std::exchange(singles, 0), columns);
         else
@@ -67,25 +68,39 @@ bool isReplacedInstance(const ChipFacts &chip, const QList<ChipFacts> &chips)
            });
 }
 
-QList<ChipBlock> groupChipsIntoBlocks(const QList<ChipFacts> &chips)
+// The members of each group follow its first one.
+QList<ChipFacts> inBlockOrder(const QList<ChipFacts> &chips)
 {
-    QList<ChipBlock> blocks;
+    const auto staysInPlace
+        = [](const ChipFacts &chip) { return chip.id != 0 && chip.group.isEmpty(); };
+    if (std::ranges::all_of(chips, staysInPlace)) // this spares a copy of a thousand guests
+        return chips;
+    QList<ChipFacts> ordered;
     for (const ChipFacts &chip : chips) {
         if (isReplacedInstance(chip, chips))
             continue;
-        const auto sameGroup
-            = [&chip](const ChipBlock &block) { return block.first().group == chip.group; };
-        const auto group
-            = chip.group.isEmpty() ? blocks.end() : std::ranges::find_if(blocks, sameGroup);
-        if (group == blocks.end())
-            blocks << ChipBlock{chip};
+        qsizetype place = chip.group.isEmpty() ? 0 : ordered.size();
+        while (place > 0 && ordered.at(place - 1).group != chip.group)
+            --place;
+        ordered.insert(place == 0 ? ordered.size() : place, chip);
+    }
+    return ordered;
+}
+
+// They refer to the chips, which must be in block order.
+QList<ChipBlock> blocksOf(const QList<ChipFacts> &chips)
+{
+    QList<ChipBlock> blocks;
+    for (const ChipFacts &chip : chips) {
+        if (chip.group.isEmpty() || blocks.isEmpty() || blocks.last().front().group != chip.group)
+            blocks << ChipBlock(&chip, 1);
         else
-            *group << chip;
+            blocks.last() = {blocks.last().data(), blocks.last().size() + 1};
     }
     return blocks;
 }
 
-Tone worstChipTone(const QList<ChipFacts> &chips)
+Tone worstChipTone(ChipBlock chips)
 {
     Tone tone = Tone::Neutral;
     for (const ChipFacts &chip : chips)
@@ -94,7 +109,7 @@ Tone worstChipTone(const QList<ChipFacts> &chips)
 }
 
 // Blocks with a lower rank stay visible longer.
-int visibilityRank(const ChipBlock &block)
+int visibilityRank(ChipBlock block)
 {
     if (std::ranges::any_of(block, &ChipFacts::isDown))
         return 0;
@@ -112,7 +127,7 @@ int visibilityRank(const ChipBlock &block)
     return std::ranges::any_of(block, &ChipFacts::migrating) ? 3 : 4;
 }
 
-CardRow summaryRow(const QString &text, const QList<ChipFacts> &hidden, const QRectF &rect)
+CardRow summaryRow(const QString &text, ChipBlock hidden, const QRectF &rect)
 {
     ChipFacts summary;
     summary.text = text;
@@ -173,10 +188,10 @@ private:
     int m_freeInRow = 0;
 };
 
-void appendGroup(QList<CardRow> &rows, const ChipBlock &block, const QRectF &box)
+void appendGroup(QList<CardRow> &rows, ChipBlock block, const QRectF &box)
 {
     ChipFacts title;
-    title.text = CardLayoutText::tr("Group %1").arg(block.first().group);
+    title.text = CardLayoutText::tr("Group %1").arg(block.front().group);
     rows << CardRow{CardRow::Kind::Group, title, box.adjusted(0, 0, 0, -Grid::chipGap)};
     ChipGrid members(box.adjusted(4, Grid::groupTitleHeight, -4, 0), 1);
     for (const ChipFacts &chip : block)
@@ -192,16 +207,16 @@ QList<CardRow> cardRows(QList<ChipBlock> blocks, const QRectF &space)
     QList<CardRow> rows;
     QList<ChipFacts> hidden;
     for (qsizetype i = 0; i < blocks.size(); ++i) {
-        const ChipBlock &block = blocks[i];
+        const ChipBlock block = blocks[i];
         const int reserved = i == blocks.size() - 1 ? 0 : 1; // for the summary
         if (!hidden.isEmpty() || grid.places() <= reserved)
-            hidden << block;
+            std::ranges::copy(block, std::back_inserter(hidden));
         else if (!isGroupBlock(block))
-            rows << CardRow{CardRow::Kind::Chip, block.first(), grid.takePlace()};
+            rows << CardRow{CardRow::Kind::Chip, block.front(), grid.takePlace()};
         else if (grid.placesAfterBand(blockHeight(block)) >= reserved)
             appendGroup(rows, block, grid.takeBand(blockHeight(block)));
         else
-            rows << summaryRow(QStringLiteral("%1 (%2)").arg(block.first().group).arg(block.size()),
+            rows << summaryRow(QStringLiteral("%1 (%2)").arg(block.front().group).arg(block.size()),
                                block, grid.takePlace());
     }
     if (hidden.isEmpty())
@@ -209,15 +224,16 @@ QList<CardRow> cardRows(QList<ChipBlock> blocks, const QRectF &space)
     const int count = int(hidden.size());
     const QString text = rows.isEmpty() ? CardLayoutText::tr("%n guest(s)", nullptr, count)
                                         : CardLayoutText::tr("%n more", nullptr, count);
-    return rows << summaryRow(text, hidden, grid.takePlace());
+    return rows << summaryRow(text, {hidden.constData(), size_t(count)}, grid.takePlace());
 }
 
 // The height for two rows, or for all guests that have failed and a summary of the others.
 qreal leastGuestsHeight(const QList<ChipBlock> &blocks, int columns)
 {
+    const ChipFacts summary;
     QList<ChipBlock> failed = blocks;
-    if (failed.removeIf([](const ChipBlock &block) { return visibilityRank(block) > 0; }) > 0)
-        failed << ChipBlock{ChipFacts()};
+    if (failed.removeIf([](ChipBlock block) { return visibilityRank(block) > 0; }) > 0)
+        failed << ChipBlock(&summary, 1);
     return std::max(std::min(blocksHeight(blocks, columns), 2 * chipStep),
                     blocksHeight(failed, columns));
 }
@@ -285,7 +301,7 @@ qreal cardHeight(const CardFacts &card)
     if (card.kind == Core::MachineKind::QuorumServer)
         return std::max(headAndNotes, Grid::headHeight + Grid::lineHeight) + 8;
     return headAndNotes + Grid::gaugeHeight * qreal(card.gauges.size()) + Grid::chipGap
-        + blocksHeight(groupChipsIntoBlocks(card.chips), 1) + poolsHeight(card)
+        + blocksHeight(blocksOf(inBlockOrder(card.chips)), 1) + poolsHeight(card)
         + faultRowHeight(card) + Grid::footHeight;
 }
 
@@ -293,7 +309,7 @@ qreal cardHeightForGuests(const CardFacts &card, qreal width)
 {
     const int columns = mostColumns(width - 2 * Grid::padding);
     return Grid::headHeight + notesHeight(cardNotes(card)) + Grid::chipGap
-        + blocksHeight(groupChipsIntoBlocks(card.chips), columns) + poolsHeight(card)
+        + blocksHeight(blocksOf(inBlockOrder(card.chips)), columns) + poolsHeight(card)
         + faultRowHeight(card) + Grid::footHeight;
 }
 
@@ -309,7 +325,8 @@ CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
                     faultRowHeight(card)};
     space.setBottom(layout.fault.top());
 
-    const QList<ChipBlock> blocks = groupChipsIntoBlocks(card.chips);
+    const QList<ChipFacts> chips = inBlockOrder(card.chips);
+    const QList<ChipBlock> blocks = blocksOf(chips);
     const QList<CardNote> notes = cardNotes(card);
     const int columns = mostColumns(space.width());
     const qreal minGuestsHeight = Grid::chipGap + leastGuestsHeight(blocks, columns);

@@ -3,6 +3,7 @@
 #include "gui/topology/cardpainter.h"
 
 #include "gui/base/pill.h"
+#include "gui/base/shapedtext.h"
 #include "gui/topology/chiptext.h"
 
 #include <QFontMetricsF>
@@ -37,8 +38,7 @@ void CardPainter::paintText(const QString &text, const QRectF &rect, const QFont
 {
     m_painter.setFont(font);
     m_painter.setPen(color);
-    m_painter.drawText(rect, int(alignment | Qt::AlignVCenter) | Qt::TextDontClip,
-                       elideWords(font, text, rect.width()));
+    drawShaped(m_painter, rect, alignment, shapedText(font, elideWords(font, text, rect.width())));
 }
 
 void CardPainter::fill(const QRectF &rect, const QBrush &brush, qreal radius)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/topology/chiptext.h"
 
+#include "gui/base/shapedtext.h"
+
 #include <QFontMetricsF>
 
 #include <algorithm>
@@ -86,11 +88,13 @@ private:
 
 qreal cardTextWidth(const QFont &font, const QString &text)
 {
-    return text.isEmpty() ? 0 : std::ceil(QFontMetricsF(font).horizontalAdvance(text)) + 1;
+    return text.isEmpty() ? 0 : std::ceil(shapedText(font, text).width) + 1;
 }
 
 QString elideWords(const QFont &font, const QString &text, qreal width)
 {
+    if (shapedText(font, text).width <= width)
+        return text;
     const QFontMetricsF metrics(font);
     const QString elided = metrics.elidedText(text, Qt::ElideRight, width);
     if (elided == text || elided.isEmpty())

@@ -154,12 +154,16 @@ QString AllClustersPage::currentRowName() const
 QList<SidebarEntry> AllClustersPage::sidebarEntries() const
 {
     QList<SidebarEntry> entries;
-    for (const QString &name : isOffered() ? names() : m_clusters.names())
-        entries << SidebarEntry{.id = name,
-                                .text = name,
-                                .tone = m_clusters.tone(name),
-                                .toolTip = m_clusters.find(name) ? m_clusters.worstVerdictText(name)
-                                                                 : tr("Not connected")};
+    for (const QString &name : isOffered() ? names() : m_clusters.names()) {
+        SidebarEntry entry{
+            .id = name, .text = name, .tone = Tone::Unknown, .toolTip = tr("Not connected")};
+        if (const OpenCluster *cluster = m_clusters.find(name)) {
+            const Core::ClusterSummary summary = cluster->summary();
+            entry.tone = toneOf(summary.state);
+            entry.toolTip = Core::rendered(summary.headline);
+        }
+        entries << entry;
+    }
     if (!isOffered())
         return entries;
     SidebarEntry all{.id = {}, .text = tr("All clusters"), .icon = QStringLiteral("network")};

@@ -65,8 +65,8 @@ public:
             row.setRight(corner.x() - 2);
         }
         const QString text = index.data(Qt::DisplayRole).toString();
-        const QFontMetricsF bold(m_theme.font(TextSize::Body, true));
-        const bool fitsInBold = tabularWidth(bold, text) <= row.width();
+        const bool fitsInBold
+            = tabularWidth(m_theme.font(TextSize::Body, true), text) <= row.width();
         painter->setFont(m_theme.font(TextSize::Body, (selected && fitsInBold) || icon.isEmpty()));
         painter->setPen(c.text);
         drawTabular(*painter, row, Qt::AlignLeft | Qt::AlignVCenter, text);
