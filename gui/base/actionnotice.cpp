@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/actionnotice.h"
 
+#include "gui/base/selectabletext.h"
 #include "gui/base/widgets.h"
 
 #include <QLabel>
 #include <QPainter>
+
+#include <utility>
 
 namespace Gui
 {
@@ -15,9 +18,8 @@ constexpr int noticeSignSize = 18;
 
 QLabel *makeNoticeLabel(const Theme &theme, bool strong)
 {
-    QLabel *label = textLabel();
+    QLabel *label = new SelectableText;
     label->setFont(theme.font(TextSize::Body, strong));
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     return label;
 }
 } // namespace
@@ -29,7 +31,7 @@ ActionNotice::ActionNotice(const Theme &theme, QWidget *parent)
     setLayout(hbox({{m_sign, 0, Qt::AlignTop}, {vbox({m_headline, m_sentence}, 4), 1}}, 8,
                    {12, 8, 12, 8}));
     connect(&theme, &Theme::changed, this, [this] {
-        if (!isHidden())
+        if (!headline().isEmpty() || !isHidden())
             show(m_tone, headline(), sentence());
     });
     hide();
@@ -49,7 +51,7 @@ void ActionNotice::show(Tone tone, const QString &headline, const QString &sente
     m_sentence->setVisible(!sentence.isEmpty());
     setAccessibleName(headline);
     setAccessibleDescription(sentence);
-    setVisible(true);
+    setVisible(!m_isSuppressed);
     update();
 }
 
@@ -58,6 +60,12 @@ void ActionNotice::clear()
     hide();
     m_headline->clear();
     m_sentence->clear();
+}
+
+void ActionNotice::setSuppressed(bool suppressed)
+{
+    if (std::exchange(m_isSuppressed, suppressed) != suppressed)
+        setVisible(!suppressed && !headline().isEmpty());
 }
 
 QString ActionNotice::headline() const

@@ -19,6 +19,7 @@ public:
     void show(Tone tone, const QString &headline, const QString &sentence);
     void addButton(QWidget *button); // at the right edge
     void clear(); // also hides it
+    void setSuppressed(bool suppressed); // keeps it hidden, whatever it has to show
     Tone tone() const { return m_tone; }
     QString headline() const;
     QString sentence() const;
@@ -29,6 +30,7 @@ protected:
 private:
     const Theme &m_theme;
     Tone m_tone = Tone::Neutral;
+    bool m_isSuppressed = false;
     QLabel *m_sign;
     QLabel *m_headline;
     QLabel *m_sentence;

@@ -5,6 +5,7 @@
 #include "core/model/health/verdicts.h"
 #include "gui/base/clustersource.h"
 #include "gui/base/languagechange.h"
+#include "gui/base/selectabletext.h"
 #include "gui/base/widgets.h"
 #include "gui/inspector/evidence.h"
 #include "gui/problems/problemwords.h"
@@ -75,10 +76,9 @@ QString joinedParagraphs(QStringList paragraphs)
 } // namespace
 
 ProblemDetails::Section::Section(const QString &name)
-    : heading(textLabel({}, "section")), text(textLabel())
+    : heading(textLabel({}, "section")), text(new SelectableText)
 {
     text->setObjectName(name);
-    text->setTextInteractionFlags(Qt::TextSelectableByMouse);
 }
 
 void ProblemDetails::Section::show(const QString &content) const
@@ -89,7 +89,7 @@ void ProblemDetails::Section::show(const QString &content) const
 }
 
 ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
-    : QFrame(parent), m_title(textLabel({}, "title")), m_text(textLabel()),
+    : QFrame(parent), m_title(textLabel({}, "title")), m_text(new SelectableText),
       m_cause(u"problemCause"_s), m_effect(u"problemEffect"_s), m_steps(u"problemFix"_s),
       m_fold(linkButton()), m_folded(new QWidget), m_ids(textLabel({}, "muted")),
       m_evidence(makeOutputTextEdit(theme)), m_source(textLabel({}, "muted")),
@@ -105,7 +105,6 @@ ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     m_fix->setObjectName(u"fixProblem"_s);
     m_fix->setProperty("role", u"primary"_s);
     m_text->setObjectName(u"problemText"_s);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_ids->setObjectName(u"problemIds"_s);
     m_ids->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_fold->setObjectName(u"problemEvidence"_s);

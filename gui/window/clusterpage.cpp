@@ -70,6 +70,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_nodes(new NodesPage(theme, selection, this))
 {
     m_pageArea->setLayout(vbox({m_tabs, {m_pages, 1}}, 6));
+    m_pageArea->setMinimumWidth(1); // in a narrow window, the page gives way and not the sheet
     QLayout *row = hbox({{m_pageArea, 1}, m_inspectorCard, &center.host()}, 10);
     setLayout(vbox({m_replayBar, {vbox({m_banner, {row, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
     m_inspectorCard->setFixedWidth(theme.scaled(InspectorCard::standardWidth));
@@ -140,8 +141,10 @@ void ClusterPage::connectJobs()
 
 bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent) {
         placeInspector();
+        makeRoomForSheet();
+    }
     const auto *table = qobject_cast<TablePanel *>(watched);
     if (const auto *cluster
         = table && event->type() == QEvent::Show ? m_clusters.current() : nullptr) {
@@ -149,6 +152,19 @@ bool ClusterPage::eventFilter(QObject *watched, QEvent *event)
         table->rows().show(cluster->view, *cluster->source);
     }
     return QWidget::eventFilter(watched, event);
+}
+
+void ClusterPage::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    makeRoomForSheet();
+}
+
+// On a low screen, the incident would leave the sheet too little height for its plan and buttons.
+void ClusterPage::makeRoomForSheet()
+{
+    constexpr int heightForBoth = 520;
+    m_banner->showOnlyVerdicts(!m_center.host().isHidden() && height() < heightForBoth);
 }
 
 void ClusterPage::placeInspector()

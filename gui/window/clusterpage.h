@@ -79,11 +79,13 @@ signals:
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void addPages();
     void placeInspector();
+    void makeRoomForSheet();
     void addTable(const Panel &panel);
     void connectParts();
     void updateTableNames();

@@ -155,6 +155,11 @@ void HealthBanner::updateNotice()
     }
 }
 
+void HealthBanner::showOnlyVerdicts(bool only)
+{
+    m_notice->setSuppressed(only);
+}
+
 void HealthBanner::setRepairAvailable(bool offered)
 {
     m_repair = offered;

@@ -34,6 +34,7 @@ public:
     // A job that this window is not running. If it was interrupted, only its lease is left.
     void showJob(const Core::Job &job, bool wasInterrupted);
     const ActionNotice &incident() const { return *m_notice; }
+    void showOnlyVerdicts(bool only);
     // Makes a click on the Data verdict open the split-brain repair.
     void setRepairAvailable(bool offered);
 

@@ -69,7 +69,7 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
 {
     setObjectName(QStringLiteral("window"));
     resize(initialWindowSize(*screen()));
-    setMinimumSize(960, 600);
+    setMinimumSize(960, 480); // a screen of 1920x1080 at scale 2, less its panel and title bar
     buildFrame();
     connectClusterList();
     connectParts();

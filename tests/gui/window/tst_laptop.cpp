@@ -278,6 +278,35 @@ private slots:
         QCOMPARE(window.topology().view().zoom(), 1.0);
     }
 
+    void theSheetFitsAFullHdScreenAtDoubleScale_data() { everyPageFitsBelowAnIncident_data(); }
+
+    void theSheetFitsAFullHdScreenAtDoubleScale()
+    {
+        QFETCH(const QString, platform);
+        QFETCH(const bool, french);
+        constexpr QSize screenWithoutPanel(960, 480);
+        const CrowdedWindow crowded(degradedSource(platform), french);
+        MainWindow &window = *crowded.window;
+        window.resize(screenWithoutPanel);
+        ActionSheet *sheet = crowded.openSheet();
+        const auto clippedInSheet = [sheet] {
+            QStringList clipped;
+            for (const QWidget *part : sheet->findChildren<QWidget *>()) {
+                if (part->isVisible() && !isScrolled(*part)
+                    && (isClipped(*part) || visibleRectOf(*part).size() != part->size()))
+                    clipped << nameOf(*part);
+            }
+            return clipped.join(u'\n');
+        };
+        QTRY_COMPARE(window.size(), screenWithoutPanel);
+        QTRY_COMPARE(clippedInSheet(), QString());
+        QVERIFY(sheet->findChild<QPushButton *>(u"close"_s)->isVisible());
+        QVERIFY(sheet->findChild<QScrollArea *>()->height() >= 3 * sheet->fontMetrics().height());
+
+        sheet->close();
+        QTRY_VERIFY(window.page().banner().incident().isVisible());
+    }
+
     // Uses a healthy cluster, because only then do the cells contain the long text of a predicted
     // restart.
     void theProxmoxTablesFitBesideTheSheetInFrench()
