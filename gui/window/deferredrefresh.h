@@ -8,8 +8,8 @@
 
 namespace Gui
 {
-// Refreshes widgets in the next turn of the event loop, once for any number of requests. Nothing is
-// painted before that, so the delay is never visible.
+// Refreshes and lays out widgets in the next turn of the event loop, once for any number of
+// requests. Painting waits for the turn after that, so the delay is never visible.
 class DeferredRefresh : public QObject
 {
 public:
@@ -21,6 +21,7 @@ protected:
 
 private:
     void runIfRequested();
+    void resumePainting();
 
     std::function<void()> m_refresh;
     bool m_isRequested = false;

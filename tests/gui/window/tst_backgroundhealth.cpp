@@ -90,6 +90,25 @@ void showGuestsOf(MainWindow &window, ClusterSource &source)
     window.show();
     window.showPanel(u"guests"_s);
 }
+
+class PaintListener : public QObject
+{
+public:
+    PaintListener(QWidget &widget, std::function<void()> onPaint) : m_onPaint(std::move(onPaint))
+    {
+        widget.installEventFilter(this);
+    }
+
+    bool eventFilter(QObject * /*watched*/, QEvent *event) override
+    {
+        if (event->type() == QEvent::Paint)
+            m_onPaint();
+        return false;
+    }
+
+private:
+    std::function<void()> m_onPaint;
+};
 } // namespace
 
 class TstBackgroundHealth : public QObject
@@ -141,16 +160,19 @@ private slots:
         showGuestsOf(window, cluster.source);
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         const QList<Row> before = shownBy(window).guestRows;
-        QList<QList<Row>> rows;
+        bool hasChanged = false;
+        QList<QList<Row>> painted;
+        PaintListener listener(*window.centralWidget(), [&] {
+            if (hasChanged)
+                painted << shownBy(window).guestRows;
+        });
         connect(&cluster.monitor, &Core::ClusterMonitor::changed, &window, [&] {
-            rows << shownBy(window).guestRows;
-            window.repaint();
-            rows << shownBy(window).guestRows;
+            hasChanged = true;
+            window.repaint(); // as an animation would
         });
         cluster.publish(Sample::withLostNode(1, 0));
-        QTRY_COMPARE(rows.size(), 2);
-        QVERIFY(rows.first() == before);
-        QVERIFY(rows.last() != before);
+        QTRY_VERIFY(!painted.isEmpty());
+        QVERIFY(!painted.contains(before));
     }
 
     void aButtonHasThePlanOfTheShownSnapshot_data()
