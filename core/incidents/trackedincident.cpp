@@ -3,6 +3,7 @@
 #include "core/incidents/trackedincident.h"
 
 #include "core/incidents/auditedincidents.h"
+#include "core/incidents/conditionidentity.h"
 #include "core/incidents/evidencequote.h"
 #include "core/incidents/guestrecovery.h"
 #include "core/incidents/incidentactions.h"
