@@ -74,18 +74,25 @@ QString MachineSurvey::interfaceWith(const QString &address) const
     return {};
 }
 
-Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime &received)
+Expected<void> MachineSurvey::checkAnswered() const
 {
-    MachineSurvey survey;
-    survey.facts = parseSurveyFacts(output.out);
-    if (survey.has("timed-out"))
+    if (has("timed-out"))
         return failure(
             ErrorKind::Timeout,
             Message::tr(
                 "%1 did not reply within a minute. Check the load of the machine, then try again.",
-                {survey.value("timed-out")}));
-    if (survey.has("failed"))
-        return failedQueryError(survey.value("failed"));
+                {value("timed-out")}));
+    if (has("failed"))
+        return failedQueryError(value("failed"));
+    return {};
+}
+
+Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime &received)
+{
+    MachineSurvey survey;
+    survey.facts = parseSurveyFacts(output.out);
+    if (const Expected<void> answered = survey.checkAnswered(); !answered)
+        return tl::unexpected(answered.error());
     const qint64 time = survey.value("time").toUInt();
     if (time == 0 || !output.out.endsWith('\n'))
         return failure(ErrorKind::ParseFailed, Message::tr("The check returned incomplete output."),

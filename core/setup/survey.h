@@ -33,6 +33,7 @@ struct MachineSurvey {
     QByteArray decoded(const char *name) const;
     bool hasProgram(const char *name) const;
     QString interfaceWith(const QString &address) const; // empty if no interface has the address
+    Expected<void> checkAnswered() const; // fails if the script gave up on a query
 };
 // Timeout or CommandFailed if a query gave no answer; ParseFailed if the output is incomplete;
 // Refused if the survey did not run as root.

@@ -84,7 +84,8 @@ QByteArray pacemakerSurvey(const SetupSpec &spec, const NodeName &machine)
 
 Command surveyCommand(const SetupSpec &spec, const NodeName &machine, SurveyOutput output)
 {
-    QByteArray script = nodeScript(u"survey-common.sh"_s).toUtf8();
+    QByteArray script
+        = nodeScript(u"survey-queries.sh"_s).toUtf8() + nodeScript(u"survey-common.sh"_s).toUtf8();
     QStringList arguments;
     const QList<Platform> platforms
         = spec.isTraining() ? QList<Platform>{platformOf({spec})} : allPlatforms();

@@ -7,7 +7,6 @@
 #
 # shellcheck disable=SC2016 # $1 belongs to Perl
 # Inputs: disks block disk
-drbdState() { required drbdadm "$@"; } # or a silent DRBD would read as one that is down
 isOnNewDisk() {
   [ -b "$1" ] || return
   own=$(kernelName "$1") new=/sys/class/block/$(kernelName "$newDisk")

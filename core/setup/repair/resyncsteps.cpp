@@ -23,8 +23,14 @@ constexpr auto isAttachedScript
 
 Expected<SurveyedVolume> readVolume(Shell &shell, const NodeName &node, const QString &target)
 {
-    return runChecked(shell, node, volumeQuery(target)).map([](const CommandOutput &output) {
-        return parseVolume(output.out);
+    const Command query = volumeQuery(target);
+    // A script that gives up ends by a signal, which says less than its output.
+    return shell.run(node, query).and_then([&](const CommandOutput &output) {
+        return parseVolumeQuery(output.out).and_then([&](const SurveyedVolume &volume) {
+            return checkExitStatus(node, query, output).map([&](const CommandOutput &) {
+                return volume;
+            });
+        });
     });
 }
 

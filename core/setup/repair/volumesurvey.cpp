@@ -56,6 +56,36 @@ BackingContent backingContentOf(const MachineSurvey &facts, const DataGeneration
         return BackingContent::Data;
     return isNew ? BackingContent::NewMetadata : BackingContent::Blank;
 }
+
+SurveyedVolume parseVolume(QByteArrayView output)
+{
+    const MachineSurvey facts = surveyFromOutput(output);
+    SurveyedVolume volume;
+    volume.target = facts.value("target");
+    const QStringList printed{facts.value("connection"), facts.value("role"), facts.value("disks")};
+    volume.isUp = !facts.value("connection").isEmpty();
+    volume.state = parseDrbdadmStates(printed.join(u' ')).constFirst();
+    volume.reportsResync = facts.has("resync");
+    volume.minor = facts.value("minor").toInt();
+    volume.backing = facts.value("backing");
+    volume.hasInternalMetadata = facts.value("metadata") == u"internal";
+    volume.generation = DataGeneration(facts.value("generation"));
+    volume.backingSize
+        = bytesOfSectors(facts.value(volume.isDetached() ? "disk-sectors" : "backing-sectors"));
+    if (facts.values("file").size() == 1) {
+        volume.file = facts.value("file");
+        volume.fileText = facts.decoded("file-text");
+    }
+    volume.sectorSize = facts.value("disk-sector-size").toInt();
+    volume.pacemakerId = facts.value("pacemaker");
+    volume.size = bytesOfSectors(facts.value("sectors"));
+    volume.kind = backingKindOf(facts.value("kind"));
+    volume.holdsLvm = facts.has("holds-lvm");
+    volume.content = backingContentOf(facts, volume.generation);
+    volume.isOnNewDisk = facts.has("on-new-disk");
+    volume.isManagedByLinstor = facts.has("linstor");
+    return volume;
+}
 } // namespace
 
 DataGeneration::DataGeneration(const QString &printed)
@@ -148,7 +178,7 @@ int groupSectorSize(const MachineSurvey &survey, const QString &group)
 
 Command volumeQuery(const QString &target)
 {
-    const QByteArray script = "exec 2>/dev/null\n" + unusedDiskFunction()
+    const QByteArray script = nodeScript(u"survey-queries.sh"_s).toUtf8() + unusedDiskFunction()
         + nodeScript(u"describe-volume.sh"_s).toUtf8() + "describeVolume \"$1\"; exit 0\n";
     Command command = scriptCommand(QString::fromUtf8(script), {target});
     command.shownAs = u"drbdadm dstate %1; drbdadm get-gi %1"_s.arg(target);
@@ -156,34 +186,9 @@ Command volumeQuery(const QString &target)
     return command;
 }
 
-SurveyedVolume parseVolume(QByteArrayView output)
+Expected<SurveyedVolume> parseVolumeQuery(QByteArrayView output)
 {
-    const MachineSurvey facts = surveyFromOutput(output);
-    SurveyedVolume volume;
-    volume.target = facts.value("target");
-    const QStringList printed{facts.value("connection"), facts.value("role"), facts.value("disks")};
-    volume.isUp = !facts.value("connection").isEmpty();
-    volume.state = parseDrbdadmStates(printed.join(u' ')).constFirst();
-    volume.reportsResync = facts.has("resync");
-    volume.minor = facts.value("minor").toInt();
-    volume.backing = facts.value("backing");
-    volume.hasInternalMetadata = facts.value("metadata") == u"internal";
-    volume.generation = DataGeneration(facts.value("generation"));
-    volume.backingSize
-        = bytesOfSectors(facts.value(volume.isDetached() ? "disk-sectors" : "backing-sectors"));
-    if (facts.values("file").size() == 1) {
-        volume.file = facts.value("file");
-        volume.fileText = facts.decoded("file-text");
-    }
-    volume.sectorSize = facts.value("disk-sector-size").toInt();
-    volume.pacemakerId = facts.value("pacemaker");
-    volume.size = bytesOfSectors(facts.value("sectors"));
-    volume.kind = backingKindOf(facts.value("kind"));
-    volume.holdsLvm = facts.has("holds-lvm");
-    volume.content = backingContentOf(facts, volume.generation);
-    volume.isOnNewDisk = facts.has("on-new-disk");
-    volume.isManagedByLinstor = facts.has("linstor");
-    return volume;
+    return surveyFromOutput(output).checkAnswered().map([&] { return parseVolume(output); });
 }
 
 // The bitmap has a bit for each 4 KiB. The activity log and the superblock take 36 KiB.

@@ -87,7 +87,7 @@ int groupSectorSize(const MachineSurvey &survey, const QString &group);
 
 // Reads one volume again, for a step that is about to write.
 Command volumeQuery(const QString &target);
-SurveyedVolume parseVolume(QByteArrayView output);
+Expected<SurveyedVolume> parseVolumeQuery(QByteArrayView output);
 
 // An upper bound for the internal metadata of a device of this size.
 qint64 drbdMetadataSize(qint64 bytes);

@@ -69,8 +69,7 @@ private slots:
         QProcess process;
         process.start(u"sh"_s,
                       {u"-c"_s,
-                       u"timeout() { return 124; }; dpkg() { :; }\n"_s
-                           + nodeScript(u"survey-common.sh"_s)
+                       u"timeout() { return 124; }\n"_s + nodeScript(u"survey-queries.sh"_s)
                            + u"encoded pacemaker required crm_mon; fact time 1"_s});
         process.waitForFinished();
         const Expected<MachineSurvey> survey = parseSurvey({.out = process.readAll()}, {});

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/wholefile.h"
+#include "core/setup/repair/volumesurvey.h"
 #include "core/setup/stages.h"
 #include "core/setup/surveyscript.h"
 #include "core/setup/trainingroot.h"
@@ -35,6 +36,7 @@ case $* in
   "${faultyQuery:-none}"*) echo "$faultyMessage" >&2; exit "$faultyStatus";;
   crm_mon*) cat "$TMPDIR/crm_mon.xml";;
   'drbdadm sh-resources') echo r1;;
+  'drbdadm cstate'*) echo Connected;;
 esac)sh");
         for (const QString &name :
              u"awk base64 cat cut date grep head ls readlink sed sh sort tr"_s.split(u' '))
@@ -70,7 +72,13 @@ esac)sh");
         spec.settings.given[u"guestName"_s] = u"vm1"_s;
         spec.settings.given[u"guestImage"_s] = u"local:import/vm1.qcow2"_s;
         spec.nodes[0].settings.given[u"disk"_s] = u"/dev/sdb"_s;
-        const Command command = confinedCommand(m_root.path(), surveyCommand(spec, m_machine));
+        return parseSurvey(run(surveyCommand(spec, m_machine), faultyQuery, status, message), {});
+    }
+
+    CommandOutput run(const Command &unconfined, const QString &faultyQuery, int status,
+                      const QString &message = {}) const
+    {
+        const Command command = confinedCommand(m_root.path(), unconfined);
         QProcess process;
         process.setWorkingDirectory(m_root.path());
         process.start(command.program,
@@ -78,7 +86,7 @@ esac)sh");
                                   u"faultyMessage="_s + message}
                           + command.arguments);
         process.waitForFinished();
-        return parseSurvey(withoutRoot(m_root.path(), {.out = process.readAll()}), {});
+        return withoutRoot(m_root.path(), {.out = process.readAll()});
     }
 
     // The first line of each query that has a time limit.
@@ -166,6 +174,20 @@ private slots:
                 unnoticed << query;
         }
         QCOMPARE(unnoticed.join(u'\n'), QString());
+    }
+
+    void aSilentDrbdIsNotDownForAStepThatIsAboutToWrite()
+    {
+        const SurveyedFolder node;
+        const auto volumeWithout = [&node](const QString &query) {
+            return parseVolumeQuery(node.run(volumeQuery(u"r1"_s), query, 124).out);
+        };
+        QVERIFY(volumeWithout({}).value().isUp);
+        for (const QString &query : u"cstate dstate role status"_s.split(u' ')) {
+            const Expected<SurveyedVolume> volume = volumeWithout(u"drbdadm "_s + query);
+            QVERIFY2(!volume, qPrintable(query));
+            QVERIFY(logText(volume.error().what).startsWith(u"drbdadm did not reply"));
+        }
     }
 
     // The messages are those of LVM 2.03, which exits with 5 for each.
