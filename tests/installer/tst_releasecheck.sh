@@ -108,7 +108,8 @@ for file in core/{action/engine,plan,stack/pacemaker,setup,transport,bmc,cluster
     refused "the whole stack ran before a change to $file" "wholestack"
 done
 ready
-for file in core/{report,incidents,watch,ctl/output,parse,model/health}/new.cpp gui/new.cpp tests/wholestack/recorded/new.binrec; do
+for file in core/{report,incidents,watch,ctl/output,parse,model/health}/new.cpp gui/new.cpp tests/wholestack/recorded/new.binrec \
+    core/transport/new_windows.cpp; do
     change "$file"
     accepted "$file changed, which does not act on nodes"
 done
