@@ -18,7 +18,7 @@ mount -t tmpfs private /run
 
 network_survey()
 {
-    peerAddress=${address[n2]} sh -c "ping() { busybox ping \"\$@\"; }; $(cat "$scripts"/survey-{common,network}.sh)"
+    peerAddress=${address[n2]} sh -c "ping() { busybox ping \"\$@\"; }; $(cat "$scripts"/survey-{queries,common,network}.sh)"
 }
 
 say "a peer that drops ping is reachable until it is disconnected"
