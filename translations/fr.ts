@@ -24002,6 +24002,10 @@
         <translation>%1 (concerne aussi&#xa0;: %2)</translation>
     </message>
     <message>
+        <source>%1 · other problems: %2</source>
+        <translation>%1 · autres problèmes&#xa0;: %2</translation>
+    </message>
+    <message>
         <source>Resources restart without fencing</source>
         <translation>Les ressources redémarrent sans fencing</translation>
     </message>

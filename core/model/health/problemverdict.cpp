@@ -9,6 +9,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <functional>
 
 namespace Core
 {
@@ -16,6 +17,7 @@ namespace
 {
 using ProblemRefs = QList<const Problem *>;
 constexpr qsizetype subjectsInHeadline = 5;
+constexpr qsizetype titlesInHeadline = 2;
 constexpr qsizetype detailsInReason = 3;
 
 ProblemRefs worstFirst(const Problems &problems, VerdictKind verdict)
@@ -71,7 +73,76 @@ Message detailsByName(const ProblemRefs &problems)
     return text;
 }
 
-// The headline covers every subject that has the same problem as the first.
+// A guest's name may follow its number: "101 mail".
+bool namesSubjectOf(const QString &text, const Problem &problem)
+{
+    return text == problem.name || text.startsWith(problem.name + u' ');
+}
+
+// Whether the texts differ at most in the names of their subjects and in quantities.
+bool saysTheSame(const Message &a, const Problem &ofA, const Message &b, const Problem &ofB)
+{
+    const auto isSameMessage
+        = [&](const Message &x, const Message &y) { return saysTheSame(x, ofA, y, ofB); };
+    const auto isSameArgument = [&](const Argument &x, const Argument &y) {
+        if (x.index() != y.index())
+            return false;
+        if (const auto *list = std::get_if<MessageList>(&x))
+            return std::ranges::equal(*list, std::get<MessageList>(y), isSameMessage);
+        const auto *text = std::get_if<QString>(&x);
+        return !text || x == y
+            || (namesSubjectOf(*text, ofA) && namesSubjectOf(std::get<QString>(y), ofB));
+    };
+    return qstrcmp(a.source, b.source) == 0 && std::ranges::equal(a.args, b.args, isSameArgument);
+}
+
+// Removes and returns the problems of which the first one's text is true too.
+template <typename Text> ProblemRefs takeAlike(ProblemRefs &problems, Text text)
+{
+    const auto isAlike = [first = problems.first(), text](const Problem &other) {
+        return saysTheSame(std::invoke(text, *first), *first, std::invoke(text, other), other);
+    };
+    ProblemRefs alike = thoseWith(problems, isAlike);
+    problems = thoseWith(problems, std::not_fn(isAlike));
+    return alike;
+}
+
+Argument headlineNamesOf(const ProblemRefs &problems)
+{
+    return shortList(namesOf(problems), subjectsInHeadline - 1);
+}
+
+// A title may name a node, such as the one with the current data, so it stands only for the
+// subjects of which it is true.
+Message headlineOfSeveral(ProblemRefs problems)
+{
+    Message headline;
+    for (qsizetype count = 0; count < titlesInHeadline && !problems.isEmpty(); ++count) {
+        const ProblemRefs alike = takeAlike(problems, &Problem::title);
+        Message title = alike.first()->title;
+        if (alike.size() > 1)
+            title = Message::tr("%1 (also affected: %2)",
+                                {MessageList{title}, headlineNamesOf(alike.mid(1))});
+        headline
+            = count == 0 ? title : message("%1 · %2", {MessageList{headline}, MessageList{title}});
+    }
+    return problems.isEmpty() ? headline
+                              : Message::tr("%1 · other problems: %2",
+                                            {MessageList{headline}, headlineNamesOf(problems)});
+}
+
+// A detail that is not true of every subject gets the name of its own.
+Message reasonOfSeveral(const ProblemRefs &problems)
+{
+    ProblemRefs unlike = problems;
+    takeAlike(unlike, &Problem::detail);
+    if (unlike.isEmpty())
+        return problems.first()->detail();
+    return detailsByName(
+        thoseWith(problems, [](const Problem &problem) { return !problem.detail().isEmpty(); }));
+}
+
+// The headline covers every subject that has the same kind of problem as the first.
 Verdict verdictOnFirst(const ProblemRefs &problems)
 {
     const Problem &first = *problems.first();
@@ -85,11 +156,8 @@ Verdict verdictOnFirst(const ProblemRefs &problems)
     });
     if (others.isEmpty())
         return verdictOf(first);
-    return verdictOnSeveral(
-        ProblemRefs{&first} + others,
-        Message::tr("%1 (also affected: %2)",
-                    {MessageList{first.title}, shortList(namesOf(others), subjectsInHeadline - 1)}),
-        first.detail());
+    const ProblemRefs covered = ProblemRefs{&first} + others;
+    return verdictOnSeveral(covered, headlineOfSeveral(covered), reasonOfSeveral(covered));
 }
 
 // A guest whose node is known has an unknown state for a reason of its own.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health/health.h"
+#include "core/model/health/problemverdict.h"
 #include "core/model/health/statusfindings.h"
 #include "core/parse/drbdlog.h"
 #include "tests/testmain.h"
@@ -147,6 +148,57 @@ private slots:
         drbd(s, 1, 1).counters.outOfSync = Bytes{256 * 1024};
         QCOMPARE(healthOf(s).data.state, VerdictState::Warning);
         QCOMPARE(headline(s), QStringLiteral("r1: verifying, 256 KiB out of sync so far"));
+    }
+
+    void theHeadlineNamesTheRightNodeOfEachResource_data()
+    {
+        QTest::addColumn<ClusterSnapshot>("snapshot");
+        QTest::addColumn<QString>("headline");
+        const DrbdSideSpec newer{Role::Primary, DiskState::UpToDate, oneMebi};
+        const auto apart = [&newer](int minor, int faulty, DiskState disk, ClusterSnapshot s) {
+            const DrbdSideSpec older{Role::Secondary, disk, oneMebi};
+            return withDisconnectedMinor(minor, faulty == 1 ? older : newer,
+                                         faulty == 1 ? newer : older, std::move(s));
+        };
+        for (const auto &[disk, text] :
+             {std::pair(DiskState::Diskless, "node%1 has lost its disk (Diskless)"),
+              std::pair(DiskState::Inconsistent, "node%1 is 1.0 MiB behind, not replicating")}) {
+            for (const int first : {1, 2}) {
+                for (const int second : {1, 2}) {
+                    const QString fault = QString::fromUtf8(text);
+                    const QString rest = first == second
+                        ? QStringLiteral(" (also affected: r2)")
+                        : QStringLiteral(" · r2: %1").arg(fault.arg(second));
+                    QTest::addRow("%s on %d and %d", qPrintable(word(disk)), first, second)
+                        << apart(2, second, disk, apart(1, first, disk, healthy()))
+                        << QStringLiteral("r1: %1%2").arg(fault.arg(first), rest);
+                }
+            }
+        }
+    }
+
+    void theHeadlineNamesTheRightNodeOfEachResource()
+    {
+        QFETCH(const ClusterSnapshot, snapshot);
+        QTEST(headline(snapshot), "headline");
+    }
+
+    void aVerdictOnManyProblemsSaysNothingOfOneThatIsTrueOfAnother()
+    {
+        const auto problem = [](const char *name, const char *where) {
+            return Problem{
+                .kind = ProblemKind::DiskLost,
+                .subject = QString::fromUtf8(name),
+                .title = message("%1 on %2", {QString::fromUtf8(name), QString::fromUtf8(where)}),
+                .consequence = message("see %1", {QString::fromUtf8(where)})};
+        };
+        const Verdict mixed = dataVerdict(
+            {problem("a", "x"), problem("b", "y"), problem("c", "x"), problem("d", "z")}, {});
+        QCOMPARE(logText(mixed.headline),
+                 QStringLiteral("a on x (also affected: c) · b on y · other problems: d"));
+        QCOMPARE(logText(mixed.reason), QStringLiteral("a: see x; b: see y; c: see x"));
+        const Verdict alike = dataVerdict({problem("a", "x"), problem("c", "x")}, {});
+        QCOMPARE(logText(alike.reason), QStringLiteral("see x"));
     }
 
     void eachDivergedResourceIsReported()

@@ -99,7 +99,7 @@ private slots:
         const Health health = freshHealth(outputsWith(Cable::Pulled).snapshot());
         QCOMPARE(health.data.state, VerdictState::Warning);
         QCOMPARE(logText(health.data.headline),
-                 u"vm1: link down, current data on n2 (also affected: vm2)"_s);
+                 u"vm1: link down, current data on n2 · vm2: link down, current data on n1"_s);
         const Problem *second
             = firstWith(health.problems, &Problem::id, u"replication.interrupted:vm2"_s);
         QVERIFY(second);
