@@ -24006,6 +24006,22 @@
         <translation>%1 · autres problèmes&#xa0;: %2</translation>
     </message>
     <message>
+        <source>%1 on %2 is missing or cannot be read. Nothing was written to it.</source>
+        <translation>%1 sur %2 est absent ou illisible. Rien n’y a été écrit.</translation>
+    </message>
+    <message>
+        <source>The data generation of %1 on %2 cannot be read, so this copy may have changed. Check again.</source>
+        <translation>La génération de données de %1 sur %2 est illisible&#xa0;; cette copie a donc pu changer. Vérifiez à nouveau.</translation>
+    </message>
+    <message>
+        <source>%1 is not promoted on %2</source>
+        <translation>%1 n’est pas promu sur %2</translation>
+    </message>
+    <message>
+        <source>%1 is not demoted on %2</source>
+        <translation>%1 n’est pas rétrogradé sur %2</translation>
+    </message>
+    <message>
         <source>Resources restart without fencing</source>
         <translation>Les ressources redémarrent sans fencing</translation>
     </message>

@@ -14,7 +14,9 @@ describeAttached() {
   if grep -qs ^LVM- "$block/dm/uuid"; then echo "kind volume"
   elif [ -e "$block/partition" ]; then echo "kind partition"
   elif [ -e "$block/device" ]; then echo "kind disk"; fi
-  ! dd if="$backing" bs=4096 count=1 iflag=direct | grep -q LABELONE || echo "holds-lvm yes"
+  # A disk that cannot be read may hold LVM, and a needless filter does no harm.
+  ! { timeout 10 dd if="$backing" bs=4096 count=1 iflag=direct || echo LABELONE; } | grep -q LABELONE \
+    || echo "holds-lvm yes"
 }
 describeDetached() {
   if ! timeout 10 dd if="$backing" of=/dev/null bs=4096 count=1 iflag=direct; then

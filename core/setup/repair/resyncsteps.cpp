@@ -51,6 +51,10 @@ Step withBackingCheck(BackingContent content, const NodeName &node, const Volume
         const Expected<SurveyedVolume> found = readVolume(shell, node, volume.failed.target);
         if (!found)
             return tl::unexpected(found.error());
+        if (found->content == BackingContent::Missing && found->backing == volume.device)
+            return refused(Message::tr("%1 on %2 is missing or cannot be read. Nothing was written "
+                                       "to it.",
+                                       {volume.device, node.text()}));
         if (found->sectorSize != 0 && volume.good.sectorSize != 0
             && found->sectorSize != volume.good.sectorSize)
             return refused(Message::tr("%1 on %2 does not have the sector size of the other "
@@ -99,6 +103,11 @@ Step withGoodReplicaCheck(const NodeName &peer, const QList<VolumeReplacement> &
             const Expected<SurveyedVolume> found = readVolume(shell, peer, volume.good.target);
             if (!found)
                 return tl::unexpected(found.error());
+            if (found->state.disk == DiskState::UpToDate && !found->isInSync()
+                && found->generation.current().isEmpty())
+                return refused(Message::tr("The data generation of %1 on %2 cannot be read, so "
+                                           "this copy may have changed. Check again.",
+                                           {volume.good.target, peer.text()}));
             if (found->state.disk != DiskState::UpToDate
                 || !found->generation.descendsFrom(volume.good.generation))
                 return refused(Message::tr("The copy of %1 on %2 is no longer the one that was "

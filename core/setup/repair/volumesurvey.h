@@ -57,7 +57,7 @@ struct SurveyedVolume {
     // Set only for an attached volume.
     qint64 size = 0;
     BackingKind kind = BackingKind::Other;
-    bool holdsLvm = false;
+    bool holdsLvm = false; // also if the label cannot be read
 
     // Set only for a detached volume.
     BackingContent content = BackingContent::Data;

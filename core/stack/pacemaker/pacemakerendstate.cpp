@@ -44,6 +44,23 @@ Message placementText(const Placement &placement)
                        {nodes, placement.promoted.join(QStringLiteral(", "))});
 }
 
+Message placementDifferenceText(const QString &name, const Placement &actual,
+                                const Placement &expected)
+{
+    if (actual.nodes != expected.nodes || actual.promoted == expected.promoted)
+        return Message::tr(
+            "%1 is %2 instead of %3",
+            {name, MessageList{placementText(actual)}, MessageList{placementText(expected)}});
+    const auto without = [](QStringList nodes, const QStringList &others) {
+        nodes.removeIf([&others](const QString &node) { return others.contains(node); });
+        return nodes.join(QStringLiteral(", "));
+    };
+    if (const QString missing = without(expected.promoted, actual.promoted); !missing.isEmpty())
+        return Message::tr("%1 is not promoted on %2", {name, missing});
+    return Message::tr("%1 is not demoted on %2",
+                       {name, without(actual.promoted, expected.promoted)});
+}
+
 void appendClause(Message &sentence, const Message &clause)
 {
     sentence = sentence.isEmpty()
@@ -113,10 +130,7 @@ Message endStateDifferenceText(const ExpectedState &expected, const ClusterSnaps
                          status->promotedMax.value(clone, 1))
             || ++count > maxNamedDifferences)
             continue;
-        appendClause(difference,
-                     Message::tr("%1 is %2 instead of %3",
-                                 {it.key(), MessageList{placementText(now)},
-                                  MessageList{placementText(*it)}}));
+        appendClause(difference, placementDifferenceText(it.key(), now, *it));
     }
     if (count > maxNamedDifferences)
         appendClause(difference,

@@ -331,6 +331,25 @@ private slots:
         QVERIFY(!writes(1, later + Failed::newMetadata, Failed::good));
     }
 
+    void aDiskThatCannotBeReadIsNotCalledChanged()
+    {
+        const ActionPlan plan = replacementPlan(Failed::state(Failed::blankBacking));
+        const auto refusal
+            = [&plan](size_t step, const QByteArray &failed, const QByteArray &peer) {
+                  RecheckedPair pair(failed, peer);
+                  const Expected<void> result = plan.steps.at(step).execute(pair);
+                  return result || !pair.sent.isEmpty() ? QString() : logText(result.error().what);
+              };
+        const QByteArray withoutGeneration = QByteArray(Failed::good).replace("generation", "none");
+        for (const size_t step : {0U, 1U}) {
+            const QByteArray &ready = step == 0 ? Failed::blankBacking : Failed::newMetadata;
+            QVERIFY(refusal(step, ready, withoutGeneration)
+                        .startsWith(u"The data generation of r1 on n1 cannot be read"));
+            QVERIFY(refusal(step, Failed::missing, Failed::good)
+                        .startsWith(u"/dev/sdb1 on n2 is missing or cannot be read"));
+        }
+    }
+
     void onlyTheBackingDeviceOfTheGivenHostIsChanged_data()
     {
         QTest::addColumn<QByteArray>("before");

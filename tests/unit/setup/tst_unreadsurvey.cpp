@@ -37,6 +37,7 @@ case $* in
   crm_mon*) cat "$TMPDIR/crm_mon.xml";;
   'drbdadm sh-resources') echo r1;;
   'drbdadm cstate'*) echo Connected;;
+  'drbdadm dstate'*) [ ! -e "$TMPDIR/dstate" ] || cat "$TMPDIR/dstate";;
 esac)sh");
         for (const QString &name :
              u"awk base64 cat cut date grep head ls readlink sed sh sort tr"_s.split(u' '))
@@ -188,6 +189,20 @@ private slots:
             QVERIFY2(!volume, qPrintable(query));
             QVERIFY(logText(volume.error().what).startsWith(u"drbdadm did not reply"));
         }
+    }
+
+    void aGoodDiskWhoseLabelCannotBeReadMayHoldLvm()
+    {
+        const SurveyedFolder node;
+        node.write("dstate", "UpToDate/Diskless\n");
+        const auto holdsLvm = [&node](int statusOfDd) {
+            return parseVolumeQuery(node.run(volumeQuery(u"r1"_s), u"dd"_s, statusOfDd).out)
+                .value()
+                .holdsLvm;
+        };
+        QVERIFY(!holdsLvm(0));
+        QVERIFY(holdsLvm(1));
+        QVERIFY(holdsLvm(124));
     }
 
     // The messages are those of LVM 2.03, which exits with 5 for each.

@@ -126,9 +126,22 @@ private slots:
                                      .before = simulated,
                                      .after = simulated};
         QVERIFY(endStateDifferenceText(expected, builtOutputs().snapshot()).isEmpty());
-        QVERIFY(!endStateDifferenceText(expected,
-                                        builtOutputs().replace("promoted-max", "other").snapshot())
-                     .isEmpty());
+        QCOMPARE(logText(endStateDifferenceText(
+                     expected, builtOutputs().replace("promoted-max", "other").snapshot())),
+                 u"drbd-vm1-clone is not demoted on n1"_s);
+    }
+
+    void aMissingPromotionNamesItsNode()
+    {
+        const QStringList both{u"n1"_s, u"n2"_s};
+        const Placements simulated{{u"drbd-vm1-clone"_s, {.nodes = both, .promoted = both}}};
+        const ExpectedState expected{.goal = [](const PacemakerStatus &) { return Message(); },
+                                     .before = simulated,
+                                     .after = simulated};
+        const ClusterSnapshot demoted
+            = builtOutputs().replace(R"(role="Promoted")", R"(role="Unpromoted")").snapshot();
+        QCOMPARE(logText(endStateDifferenceText(expected, demoted)),
+                 u"drbd-vm1-clone is not promoted on n1, n2"_s);
     }
 
     void storageIsNeverAGuest()
