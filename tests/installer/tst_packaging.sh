@@ -26,7 +26,7 @@ listed() { awk -v purpose="$1" '$1 == purpose { print $2 }' "$linux/packages.lis
 
 # The compiler and Debian's own tools come with every package builder.
 while read -r name; do
-    case $name in libc6-dev | lld | libgl1-mesa-dev | libegl1-mesa-dev) continue ;; esac
+    case $name in binutils | libc6-dev | lld | libgl1-mesa-dev | libegl1-mesa-dev) continue ;; esac
     grep -qxF "$name" < <(field Build-Depends binome) || missing "debian/control does not build-depend on $name"
 done < <(listed build)
 while read -r name; do
