@@ -189,6 +189,13 @@ void chooseConfiguration(ClusterSnapshot &snapshot)
 }
 } // namespace
 
+Fact::Fact(const Fact &other) = default;
+Fact::Fact(Fact &&other) noexcept = default;
+Fact &Fact::operator=(const Fact &other) = default;
+Fact &Fact::operator=(Fact &&other) noexcept = default;
+Fact::~Fact() = default;
+bool Fact::operator==(const Fact &other) const = default;
+
 ClusterSnapshot applied(ClusterSnapshot before, const QList<Patch> &patches)
 {
     for (const Patch &patch : patches)

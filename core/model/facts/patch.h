@@ -113,8 +113,19 @@ template <typename... T>
 std::variant<ContactFact, PowerRequestFact, MoveFact, ProvidersFact, AcceptedRisksFact,
              AcceptedSettingsFact, PartConnections, BmcFact, Observed<T>...>
 factVariantOf(const std::tuple<Observed<T> Machine::*...> &places);
+using FactVariant = decltype(factVariantOf(factMembers));
+
 // One typed fact. An Observed with an error and no value gives the reason why the fact is unknown.
-using Fact = decltype(factVariantOf(factMembers));
+struct Fact : FactVariant {
+    using FactVariant::FactVariant;
+    // Defined once, because each instantiates templates for every type of fact.
+    Fact(const Fact &other);
+    Fact(Fact &&other) noexcept;
+    Fact &operator=(const Fact &other);
+    Fact &operator=(Fact &&other) noexcept;
+    ~Fact();
+    bool operator==(const Fact &other) const;
+};
 
 struct Patch {
     NodeName machine;
