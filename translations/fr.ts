@@ -16629,6 +16629,7 @@
     </message>
     <message>
         <source>%1 on %2 is missing, in use, too small or not blank. Nothing was written to it.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 est absent, utilisé, trop petit ou non vierge. Rien n’y a été écrit.</translation>
     </message>
     <message>
@@ -24961,6 +24962,46 @@
         <source>Migration tested</source>
         <translation>Migration testée</translation>
     </message>
+    <message>
+        <source>At risk if %1 fails</source>
+        <translation>Risque si %1 tombe en panne</translation>
+    </message>
+    <message>
+        <source>either node</source>
+        <translation>l’un des deux nœuds</translation>
+    </message>
+    <message>
+        <source>Unsafe failover if %1 fails</source>
+        <translation>Bascule risquée si %1 tombe en panne</translation>
+    </message>
+    <message>
+        <source>the only current copy of %1 is on %2</source>
+        <translation>la seule copie à jour de %1 est sur %2</translation>
+    </message>
+    <message>
+        <source>it may use %1, whose only current copy is on %2</source>
+        <translation>utilise peut-être %1, dont la seule copie à jour est sur %2</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not the disk of %3. Nothing was written to it.</source>
+        <translation>%1 sur %2 n’est pas le disque de %3. Rien n’y a été écrit.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is already in use by DRBD. Nothing was written to it.</source>
+        <translation>%1 sur %2 est déjà utilisé par DRBD. Rien n’y a été écrit.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is too small. Nothing was written to it.</source>
+        <translation>%1 sur %2 est trop petit. Rien n’y a été écrit.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is in use, or cannot be proven blank. Nothing was written to it.</source>
+        <translation>%1 sur %2 est utilisé, ou rien ne prouve qu’il est vierge. Rien n’y a été écrit.</translation>
+    </message>
+    <message>
+        <source>The DRBD metadata of %1 on %2 is not as planned. Nothing was written to it.</source>
+        <translation>Les métadonnées DRBD de %1 sur %2 ne sont pas celles prévues. Rien n’y a été écrit.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -28506,10 +28547,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>Resynchroniser tous les disques vers %1</translation>
     </message>
     <message>
-        <source>Fix the problems listed under “Sequence of events”</source>
-        <translation>Corriger les problèmes signalés sous «&#xa0;Déroulement&#xa0;»</translation>
-    </message>
-    <message>
         <source>If the quorum server is lost, replace it</source>
         <translation>Si le serveur de quorum est perdu, remplacez-le</translation>
     </message>
@@ -28532,6 +28569,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>Accept…</source>
         <translation>Accepter…</translation>
+    </message>
+    <message>
+        <source>Fix the problems that cause this outcome</source>
+        <translation>Corriger les problèmes à l’origine de ce résultat</translation>
     </message>
 </context>
 <context>

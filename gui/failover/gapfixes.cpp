@@ -65,7 +65,7 @@ public:
         addPlacementFixes();
         addCapacityFixes();
         if (gap && m_fixes.isEmpty())
-            addProblemsPageFix(tr("Fix the problems listed under “Sequence of events”"));
+            addProblemsPageFix(tr("Fix the problems that cause this outcome"));
         if (m_scenario.tone() == Tone::Unknown || scenarioIncludes(GuestImpact::Unknown)
             || scenarioIncludes(GuestImpact::RestartUnchecked))
             addProblemsPageFix(

@@ -129,6 +129,14 @@ void TstPrediction::outcomeMatchesPrediction_data()
                 QTest::addRow("%s, line %d", one.name, step.line) << QByteArray(one.text) << int(i);
         }
     }
+    for (const char *disk : {"node1 r1", "node1 r2", "node2 r1", "node2 r2"}) {
+        for (const char *second : {"power-cut node1", "hang node2", "cut lan:node1", "cut drbd"}) {
+            const QByteArray text = "title: Two faults\nrule: none\nat 5 disk-fail "_ba + disk
+                + "\nat 10 " + second + "\nend 100 running node1\n"; // the end is not played
+            QTest::addRow("disk-fail %s, then %s", disk, second)
+                << text << int(scriptOf(text).steps.size()) - 1;
+        }
+    }
 }
 
 void TstPrediction::outcomeMatchesPrediction()

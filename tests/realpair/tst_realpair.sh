@@ -55,7 +55,7 @@ wait_for_status "$healthy_status"
 behaviour "failover is not ready without the quorum server"
 power_off qs
 wait_for_quorumtool 'Total votes: *2'
-wait_for_status 'Failover +warning +No failover if n1 fails: web would stay down.*qs +unknown'
+wait_for_status 'Failover +warning +No failover if either node fails: web would stay down.*qs +unknown'
 if [ "${BINOME_REALPAIR:-}" = all ]; then
     check_prediction node-power n1 power_off n1
     power_on qs # restores quorum, so fencing can proceed

@@ -82,6 +82,15 @@ std::optional<GuestFate> drbdQuorumObstacle(const Machine &node, const DrbdResou
                           {node.drbdConfig.evidence});
 }
 
+bool readsOnlyFrom(const NodeName &otherNode, const DrbdResource &side)
+{
+    const auto hasCurrentData = [](const QList<DrbdPeer> &peers) {
+        return firstWith(peers, &DrbdPeer::disk, DiskState::UpToDate) != nullptr;
+    };
+    return side.disk != DiskState::UpToDate && hasCurrentData(side.peers)
+        && !hasCurrentData(thirdPeersOf(side, otherNode));
+}
+
 std::optional<GuestFate> effectOfDrbdPeerLoss(const QList<ResourceName> &resources,
                                               const NodeName &node, const ClusterSnapshot &snapshot)
 {

@@ -13,6 +13,8 @@ namespace Core
 // DRBD 9 refuses to write without its own quorum, whatever the cluster decides.
 std::optional<GuestFate> drbdQuorumObstacle(const Machine &node, const DrbdResource &side,
                                             const ClusterSnapshot &snapshot);
+// Whether the other node is the only machine that serves this side with current data.
+bool readsOnlyFrom(const NodeName &otherNode, const DrbdResource &side);
 // The effect of losing the other node, or the link to it, on a guest that stays on `node`.
 std::optional<GuestFate> effectOfDrbdPeerLoss(const QList<ResourceName> &resources,
                                               const NodeName &node,

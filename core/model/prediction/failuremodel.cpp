@@ -124,7 +124,7 @@ void FailureModel::predictWithBothNodes(Prediction &prediction, const LostParts 
     if (loss.link) {
         predictReplicationCut(prediction, m_guests, m_copies, m_takeover, m_snapshot);
         setGuestOutcomes(prediction, [&](const GuestView &guest, GuestFate &fate) {
-            if (const std::optional<GuestFate> noDisk = m_takeover.effectOfPeerLossOn(guest)) {
+            if (const std::optional<GuestFate> noDisk = m_takeover.effectOfLinkLossOn(guest)) {
                 copyGuestOutcome(fate, *noDisk);
                 prediction.designRisk = false;
             }

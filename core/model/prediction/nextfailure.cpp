@@ -7,6 +7,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerprobe.h"
 #include "core/model/facts/quorumnode.h"
+#include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/model/prediction/replicationcut.h"
@@ -204,6 +205,31 @@ Verdict survivalVerdict(const QList<Prediction> &failures, const AgeOf &age, int
     return {VerdictState::Ok, headline, evidenceAgeText(failures, oldest), proofs};
 }
 
+// Null unless that failure is just as harmful.
+const Prediction *sameFailureOfOtherNode(const Prediction &one, const QList<Prediction> &failures)
+{
+    const Failure failure = one.failures.value(0);
+    return firstOf(failures, [&](const Prediction &other) {
+        return one.shared.isEmpty() && other.shared.isEmpty() && other.state == one.state
+            && other.failures.value(0).kind == failure.kind
+            && other.failures.value(0).node != failure.node;
+    });
+}
+
+// If the same guests stop in both cases, the second cause only mirrors the first.
+Verdict eitherNodeVerdict(const Prediction &one, const Prediction &other)
+{
+    const Consequence &cause = *causeOf(one);
+    const Consequence &otherCause = *causeOf(other);
+    Verdict verdict{one.state, notSurvivedText(one, other), cause.text, cause.evidence};
+    if (outcomeSummary(one) != outcomeSummary(other) && cause.text != otherCause.text) {
+        verdict.reason
+            = Message::tr("%1; %2", {MessageList{cause.text}, MessageList{otherCause.text}});
+        addEvidence(verdict.evidence, otherCause.evidence);
+    }
+    return verdict;
+}
+
 bool protectsNoGuest(const QList<Prediction> &failures)
 {
     const auto any = [&failures](Fate fate) {
@@ -231,6 +257,8 @@ Verdict failoverVerdict(QList<Prediction> failures, const AgeOf &age, int openRi
     const Consequence cause = *causeOf(*worst);
     if (worst->state == VerdictState::Unknown)
         return unknownStateVerdict(cause.text, cause.evidence);
+    if (const Prediction *twin = sameFailureOfOtherNode(*worst, failures))
+        return eitherNodeVerdict(*worst, *twin);
     return {worst->state, notSurvivedText(*worst), cause.text, cause.evidence};
 }
 } // namespace Core

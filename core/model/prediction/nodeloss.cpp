@@ -245,8 +245,28 @@ void NodeLoss::predictWithoutSurvivor(Prediction &prediction, const LostParts &l
             setGuestOutcome(fate, Fate::StaysDown, "rule 20",
                             QT_TRANSLATE_NOOP("Core", "down until an administrator intervenes"));
     });
-    if (why.state == VerdictState::Warning)
-        appendGuestOutcomes(prediction, {});
+    if (why.state != VerdictState::Warning)
+        return;
+    predictDiskLosses(prediction, loss);
+    appendGuestOutcomes(prediction, {});
+}
+
+// The guests that would otherwise go on, but get a disk from the lost node. A node that has only
+// lost its network, and that nobody fences, still serves DRBD over the replication link.
+void NodeLoss::predictDiskLosses(Prediction &prediction, const LostParts &loss) const
+{
+    const NodeName lost = loss.nodes.first();
+    const bool servesDrbd = loss.cutOff.contains(lost) && !loss.link;
+    setGuestOutcomes(prediction, [&](const GuestView &guest, GuestFate &fate) {
+        if (fate.fate != Fate::GoesOn)
+            return;
+        std::optional<GuestFate> effect
+            = servesDrbd ? std::nullopt : m_takeover.effectOfPeerLossOn(guest);
+        if (!effect)
+            effect = m_takeover.effectOfServerLossOn(guest, lost);
+        if (effect)
+            copyGuestOutcome(fate, *effect);
+    });
 }
 
 void NodeLoss::predictFenceRace(Prediction &prediction, const LostParts &loss) const
@@ -306,6 +326,7 @@ void NodeLoss::predictQuorumLoss(Prediction &prediction, const LostParts &loss,
             setGuestOutcome(fate, Fate::Unprotected, "rule 20",
                             QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
     });
+    predictDiskLosses(prediction, loss);
     appendGuestOutcomes(prediction, {});
 }
 
@@ -322,14 +343,8 @@ void NodeLoss::predictFailover(Prediction &prediction, const SurvivorChecks &che
         prediction.timeline << checks.memory;
     prediction.skipsFencing = !checks.requiresFencing;
     const bool stalled = checks.requiresFencing && checks.fencing.state == VerdictState::Warning;
+    predictDiskLosses(prediction, {.nodes = {checks.fencing.node}});
     setGuestOutcomes(prediction, [&](const GuestView &guest, GuestFate &fate) {
-        if (const auto noDisk
-            = fate.fate == Fate::GoesOn ? m_takeover.effectOfPeerLossOn(guest) : std::nullopt)
-            copyGuestOutcome(fate, *noDisk);
-        if (const auto unserved = fate.fate == Fate::GoesOn
-                ? m_takeover.effectOfServerLossOn(guest, checks.fencing.node)
-                : std::nullopt)
-            copyGuestOutcome(fate, *unserved);
         if (stalled || fate.fate != Fate::GoesOn)
             return;
         if (const std::optional<GuestFate> effect

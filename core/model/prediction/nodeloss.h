@@ -52,6 +52,7 @@ private:
     SurvivorChecks checkSurvivor(const LostParts &loss, const NodeName &survivingNode) const;
     void predictWithoutSurvivor(Prediction &prediction, const LostParts &loss,
                                 const Consequence &why) const;
+    void predictDiskLosses(Prediction &prediction, const LostParts &loss) const;
     void predictFenceRace(Prediction &prediction, const LostParts &loss) const;
     void predictFailover(Prediction &prediction, const SurvivorChecks &checks,
                          const NodeName &survivingNode) const;

@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/vm.h"
 
+#include <algorithm>
 #include <array>
 
 namespace Core
@@ -48,6 +49,46 @@ Message formatOutcomeText(const Failure &failure, const char *FailureTexts::*mem
     const QList<Argument> node{failure.node.text()};
     return message(failureKindTexts[size_t(failure.kind)].*member,
                    failure.node.isEmpty() ? QList<Argument>() : node);
+}
+
+bool restartsOnOldData(const Prediction &prediction)
+{
+    return prediction.state == VerdictState::Bad
+        && firstWith(prediction.guests, &GuestFate::fate, Fate::RestartsOnOldData);
+}
+
+bool onlySkipsFencing(const Prediction &prediction)
+{
+    return prediction.skipsFencing
+        && !firstWith(prediction.guests, &GuestFate::fate, Fate::StaysDown);
+}
+
+// The guests of the lost node restart, and those that stop are on the other node.
+bool failsOverAllTheSame(const Prediction &prediction)
+{
+    const auto staysDownWithItsNode = [](const GuestFate &guest) {
+        return guest.fate == Fate::StaysDown && !guest.requirements.isEmpty();
+    };
+    return firstWith(prediction.guests, &GuestFate::fate, Fate::Restarts)
+        && firstWith(prediction.guests, &GuestFate::fate, Fate::StaysDown)
+        && std::ranges::none_of(prediction.guests, staysDownWithItsNode);
+}
+
+Message lossHeadline(FailureKind kind, const Argument &part, bool failsOver)
+{
+    if (failsOver && (kind == FailureKind::Hang || kind == FailureKind::PowerLoss))
+        return Message::tr("At risk if %1 fails", {part});
+    const char *const text = failureKindTexts[size_t(kind)].notSurvivedText;
+    return QByteArrayView(text).contains("%1") ? message(text, {part}) : message(text);
+}
+
+// Any other outcome is a whole sentence, which belongs in the verdict's reason.
+Message withStoppedGuests(const Message &headline, const Prediction &prediction)
+{
+    if (prediction.state != VerdictState::Warning
+        || !firstWith(prediction.guests, &GuestFate::fate, Fate::StaysDown))
+        return headline;
+    return Message::tr("%1: %2", {MessageList{headline}, MessageList{outcomeSummary(prediction)}});
 }
 
 struct FateText {
@@ -98,23 +139,33 @@ Message nameOf(const Prediction &prediction)
 
 Message notSurvivedText(const Prediction &prediction)
 {
-    if (prediction.state == VerdictState::Bad
-        && firstWith(prediction.guests, &GuestFate::fate, Fate::RestartsOnOldData)) {
+    if (restartsOnOldData(prediction)) {
         return Message::tr(
             "Unsafe failover if %2 fails: %1",
             {MessageList{outcomeSummary(prediction)}, MessageList{nameOf(prediction)}});
     }
-    if (prediction.skipsFencing && !firstWith(prediction.guests, &GuestFate::fate, Fate::StaysDown))
+    if (onlySkipsFencing(prediction))
         return Message::tr("Resources restart without fencing");
     const Failure failure = prediction.failures.value(0);
-    const bool alone = prediction.shared.isEmpty();
-    const Message headline = alone ? formatOutcomeText(failure, &FailureTexts::notSurvivedText)
-                                   : Message::tr("No failover if %1 fails", {prediction.shared});
-    // Any other outcome is a whole sentence, which belongs in the verdict's reason.
-    if (prediction.state != VerdictState::Warning
-        || !firstWith(prediction.guests, &GuestFate::fate, Fate::StaysDown))
-        return headline;
-    return Message::tr("%1: %2", {MessageList{headline}, MessageList{outcomeSummary(prediction)}});
+    const Message headline = prediction.shared.isEmpty()
+        ? lossHeadline(failure.kind, failure.node.text(), failsOverAllTheSame(prediction))
+        : lossHeadline(FailureKind::PowerLoss, prediction.shared, failsOverAllTheSame(prediction));
+    return withStoppedGuests(headline, prediction);
+}
+
+Message notSurvivedText(const Prediction &ofOneNode, const Prediction &ofOtherNode)
+{
+    const MessageList either{Message::tr("either node")};
+    if (restartsOnOldData(ofOneNode) && restartsOnOldData(ofOtherNode))
+        return Message::tr("Unsafe failover if %1 fails", {either});
+    if (onlySkipsFencing(ofOneNode) || restartsOnOldData(ofOneNode))
+        return notSurvivedText(ofOneNode);
+    const Message headline
+        = lossHeadline(ofOneNode.failures.value(0).kind, either,
+                       failsOverAllTheSame(ofOneNode) || failsOverAllTheSame(ofOtherNode));
+    return outcomeSummary(ofOneNode) == outcomeSummary(ofOtherNode)
+        ? withStoppedGuests(headline, ofOneNode)
+        : headline;
 }
 
 Message failureSequenceText(const QList<Failure> &failures)

@@ -105,6 +105,8 @@ struct Prediction {
 Message sentenceOf(const Prediction &prediction); // describes the failure
 Message nameOf(const Prediction &prediction); // the first component that fails: "UPS A", "node1"
 Message notSurvivedText(const Prediction &prediction); // a headline for a failure not survived
+// The same for one kind of failure that neither node survives.
+Message notSurvivedText(const Prediction &ofOneNode, const Prediction &ofOtherNode);
 // A short description of the outcome for the guests.
 Message outcomeSummary(const Prediction &prediction);
 // The first timeline entry as severe as the whole prediction; null if there are no entries.

@@ -59,10 +59,12 @@ QList<int> guestsToMoveFor(const ResourceName &resource, const QList<GuestView> 
     }));
 }
 
-bool isPrimaryOnBoth(const ReplicationView &copy)
+// A Primary without a current disk of its own accepts no write once it is alone.
+bool canDiverge(const ReplicationView &copy)
 {
     return std::ranges::all_of(copy.sides, [](const DrbdResource &side) {
-        return side.role == Role::Primary && side.peers.value(0).role == Role::Primary;
+        return side.role == Role::Primary && side.peers.value(0).role == Role::Primary
+            && side.disk == DiskState::UpToDate;
     });
 }
 
@@ -116,7 +118,7 @@ QList<Consequence> predictReplicationLoss(const QList<GuestView> &guests,
     for (const ReplicationView &copy : copies) {
         if (!isEitherSideConnected(copy))
             continue;
-        if (!isPrimaryOnBoth(copy))
+        if (!canDiverge(copy))
             behind.add(copy);
         else if (writers.nodes.value(copy.name).size() > 1)
             contested.add(copy);
@@ -159,12 +161,12 @@ void predictReplicationCut(Prediction &prediction, const QList<GuestView> &guest
     for (const ReplicationView &copy : copies) {
         const PeerFencing fencing
             = isEitherSideConnected(copy) ? peerFencingOf(copy.name, snapshot) : PeerFencing::None;
-        if (fencing == PeerFencing::Constraint && isPrimaryOnBoth(copy)
+        if (fencing == PeerFencing::Constraint && canDiverge(copy)
             && !prefersGuestNode(copy.name, snapshot))
             raced.add(copy);
         else if (fencing == PeerFencing::Constraint && isPrimaryOnEither(copy))
             paused.add(copy);
-        else if (fencing == PeerFencing::OtherHandler && isPrimaryOnBoth(copy))
+        else if (fencing == PeerFencing::OtherHandler && canDiverge(copy))
             fenced.add(copy);
         else
             unfenced << copy;

@@ -11,6 +11,7 @@
 #include "core/model/health/poolhealth.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/verdicts.h"
+#include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/drbd9survival.h"
 #include "core/model/prediction/guestfit.h"
 #include "core/model/prediction/memorycheck.h"
@@ -345,7 +346,52 @@ GuestFate Takeover::checkNetworksOn(const NodeName &to, const GuestView &guest) 
     return fate;
 }
 
+// A Primary whose own disk is lost or behind reads from its peer.
+std::optional<GuestFate> Takeover::lossOfOnlyCopy(const GuestView &guest) const
+{
+    const Machine &host = machineOf(m_snapshot, guest.hosts.value(0));
+    const NodeName peer = peerOf(m_snapshot, host.name);
+    std::optional<GuestFate> possible;
+    for (const ReplicationView &copy : m_copies) {
+        const auto side = copy.sides.constFind(host.name);
+        if (side == copy.sides.cend() || side->role != Role::Primary || !readsOnlyFrom(peer, *side))
+            continue;
+        const PacemakerConfig *config = pacemakerConfigOf(m_snapshot);
+        const QList<ResourceName> ordered
+            = config ? drbdResourcesOf(guest.name.text(), *config) : QList<ResourceName>();
+        const std::optional<QList<ResourceName>> ofDisks = resourcesOf(guest.id);
+        const QList<Argument> names{copy.name.text(), peer.text()};
+        if (ordered.contains(copy.name) || (ofDisks && ofDisks->contains(copy.name)))
+            return recoveryResult(Fate::StaysDown,
+                                  QT_TRANSLATE_NOOP("Core", "the only current copy of %1 is on %2"),
+                                  names, {evidenceOf(host, *side)});
+        if (!ofDisks && ordered.isEmpty() && mayUseResource(guest, copy, m_snapshot))
+            possible = recoveryResult(
+                Fate::Unknown,
+                QT_TRANSLATE_NOOP("Core", "it may use %1, whose only current copy is on %2"), names,
+                {evidenceOf(host, *side)});
+    }
+    return possible;
+}
+
 std::optional<GuestFate> Takeover::effectOfPeerLossOn(const GuestView &guest) const
+{
+    const std::optional<GuestFate> ofDrbd9 = lossOfDrbd9Peer(guest);
+    return ofDrbd9 ? ofDrbd9 : lossOfOnlyCopy(guest);
+}
+
+std::optional<GuestFate> Takeover::effectOfLinkLossOn(const GuestView &guest) const
+{
+    if (std::optional<GuestFate> ofDrbd9 = lossOfDrbd9Peer(guest))
+        return ofDrbd9;
+    std::optional<GuestFate> fate = lossOfOnlyCopy(guest);
+    // DRBD's agent reports the loss, so Pacemaker may move the guest to the node with the data.
+    if (fate && pacemakerConfigOf(m_snapshot))
+        fate->fate = Fate::Unknown;
+    return fate;
+}
+
+std::optional<GuestFate> Takeover::lossOfDrbd9Peer(const GuestView &guest) const
 {
     const DrbdStatus *drbd = freshFact(m_snapshot, guest.hosts.value(0), &Machine::drbd);
     if (!drbd || !drbd->version.startsWith(u'9'))

@@ -25,8 +25,10 @@ public:
     GuestFate checkNetworksOn(const NodeName &to, const GuestView &guest) const;
     // The worse result of checkDisksOn() and checkNetworksOn().
     GuestFate checkStartOn(const NodeName &to, const GuestView &guest) const;
-    // Set if the guest stays on its node, but loses its disks with the other node or the link.
+    // Set if the guest stays on its node, but loses its disks with the other node.
     std::optional<GuestFate> effectOfPeerLossOn(const GuestView &guest) const;
+    // The same, if only the link is lost.
+    std::optional<GuestFate> effectOfLinkLossOn(const GuestView &guest) const;
     // Set if that node, or one of its guests, serves a disk of this guest over the network.
     std::optional<GuestFate> effectOfServerLossOn(const GuestView &guest,
                                                   const NodeName &lost) const;
@@ -42,6 +44,8 @@ public:
 private:
     // Null if the disk is not on a known resource.
     const ReplicationView *resourceOfDisk(const GuestDisk &disk) const;
+    std::optional<GuestFate> lossOfOnlyCopy(const GuestView &guest) const;
+    std::optional<GuestFate> lossOfDrbd9Peer(const GuestView &guest) const;
     void indexVolumeGroups(const NodeFact<PhysicalVolumes> &by);
     void checkReplicaJob(GuestFate &fate, const NodeName &to) const;
     // Whether storage replication copies the guest to that node.

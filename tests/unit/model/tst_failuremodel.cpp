@@ -56,6 +56,12 @@ QMap<int, Fate> fates(const Prediction &predictedResult)
     return fates;
 }
 
+// Both nodes report the state of that copy.
+void degrade(ClusterSnapshot &s, int id, int minor, DiskState state)
+{
+    drbd(s, id, minor).disk = drbd(s, 3 - id, minor).peers[0].disk = state;
+}
+
 template <typename T> void forget(Observed<T> &fact)
 {
     fact.value.reset();
@@ -143,7 +149,8 @@ private slots:
         ClusterSnapshot s = proven();
         loseThirdVote(s);
         QCOMPARE(verdictOf(s).state, VerdictState::Warning);
-        QCOMPARE(headline(s), u"No failover if node1 fails: 100, 101 and 102 would stay down"_s);
+        QCOMPARE(headline(s),
+                 u"No failover if either node fails: 100, 101 and 102 would stay down"_s);
         QCOMPARE(reason(s), u"node2 loses quorum (votes left: 1, needed: 2)"_s);
     }
 
@@ -396,6 +403,97 @@ private slots:
         s.machines[node(2)].running.value->ids = {101, 102}; // 101 is off its home node
         QVERIFY(!prediction(s, {linkCut}).designRisk);
         QCOMPARE(prediction(s, {linkCut}).state, VerdictState::Warning);
+    }
+
+    // In the sample, 100 and 101 run on node1 from r1, and 102 runs on node2 from r2.
+    void aGuestWithoutALocalCopyStopsWithThePeerOrTheLink_data()
+    {
+        QTest::addColumn<ClusterSnapshot>("s");
+        QTest::addColumn<int>("id");
+        for (const DiskState state : {DiskState::Diskless, DiskState::Failed,
+                                      DiskState::Inconsistent, DiskState::Outdated}) {
+            for (const int id : {1, 2}) {
+                for (const QString &also : {u"nothing"_s, u"the other disk"_s, u"the vote"_s}) {
+                    ClusterSnapshot s = proven();
+                    degrade(s, id, id, state);
+                    for (const int reporter : {1, 2}) // rgmanager stops no guest outside HA
+                        s.machines[node(reporter)].ha.value->services.removeLast();
+                    if (also == u"the other disk")
+                        degrade(s, 3 - id, 3 - id, state);
+                    if (also == u"the vote")
+                        loseThirdVote(s);
+                    QTest::addRow("%d on node%d, and %s", int(state), id, qPrintable(also))
+                        << s << id;
+                }
+            }
+        }
+    }
+    void aGuestWithoutALocalCopyStopsWithThePeerOrTheLink()
+    {
+        QFETCH(const ClusterSnapshot, s);
+        QFETCH(const int, id);
+        const NodeName peer = node(3 - id);
+        const int guest = id == 1 ? 100 : 102;
+        for (const QList<Failure> &failures :
+             {QList<Failure>{{FailureKind::Hang, peer}},
+              {{FailureKind::PowerLoss, peer}},
+              {{FailureKind::PowerLoss, peer}, {FailureKind::Bmc, peer}},
+              {{FailureKind::Hang, peer}, diskLost},
+              {linkCut},
+              {linkCut, diskLost}}) {
+            const Prediction predicted = prediction(s, failures);
+            QVERIFY2(fates(predicted)[guest] == Fate::StaysDown,
+                     qPrintable(logText(sentenceOf(failures))));
+            QVERIFY(!predicted.designRisk);
+        }
+        QCOMPARE(fates(prediction(s, {{FailureKind::Bmc, peer}}))[guest], Fate::GoesOn);
+    }
+
+    void aGuestOnTheGoodCopyNeedsNeitherThePeerNorTheLink()
+    {
+        ClusterSnapshot s = proven();
+        degrade(s, 1, 2, DiskState::Diskless);
+        degrade(s, 2, 1, DiskState::Diskless);
+        QCOMPARE(fates(prediction(s, {node1Hangs}))[102], Fate::GoesOn);
+        const Prediction cut = prediction(s, {linkCut});
+        QCOMPARE(fates(cut).values(), QList<Fate>(3, Fate::GoesOn));
+        QCOMPARE(cut.state, VerdictState::Ok); // a single copy cannot diverge
+    }
+
+    void aGuestOnAnUnknownResourceMayLoseItsDisk()
+    {
+        ClusterSnapshot s = proven();
+        degrade(s, 2, 2, DiskState::Diskless);
+        for (const int id : {1, 2})
+            forget(s.machines[node(id)].physicalVolumes);
+        QCOMPARE(fates(prediction(s, {node1Hangs}))[102], Fate::Unknown);
+    }
+
+    void theHeadlineDeniesNoFailoverThatWouldWork()
+    {
+        ClusterSnapshot s = proven();
+        degrade(s, 2, 2, DiskState::Diskless);
+        QCOMPARE(fates(prediction(s, {node1Hangs}))[100], Fate::Restarts);
+        QCOMPARE(headline(s), u"At risk if node1 fails: 102 would stay down"_s);
+        QCOMPARE(reason(s), u"102: the only current copy of r2 is on node1"_s);
+    }
+
+    void theHeadlineNamesNoSingleNodeIfBothMatter()
+    {
+        ClusterSnapshot s = proven();
+        degrade(s, 1, 1, DiskState::Diskless);
+        degrade(s, 2, 2, DiskState::Diskless);
+        QCOMPARE(headline(s), u"At risk if either node fails"_s);
+        QCOMPARE(reason(s),
+                 u"102: the only current copy of r2 is on node1; "
+                 "100, 101: the only current copy of r1 is on node2"_s);
+
+        s = proven();
+        for (const int id : {1, 2}) {
+            drbd(s, id, 1).peers[0].connection = DrbdConnection::WFConnection;
+            drbd(s, id, 2).peers[0].connection = DrbdConnection::WFConnection;
+        }
+        QCOMPARE(headline(s), u"Unsafe failover if either node fails"_s);
     }
 
     void anExistingFailureIsNotPredictedAgain()

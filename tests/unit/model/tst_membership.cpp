@@ -97,7 +97,7 @@ private slots:
         const Health health = healthOf(s);
         QCOMPARE(health.nextFailure.state, VerdictState::Warning);
         QCOMPARE(rendered(health.nextFailure.headline),
-                 QStringLiteral("No failover if node1 fails: 100 and 101 would stay down"));
+                 QStringLiteral("No failover if either node fails"));
         QVERIFY(rendered(health.nextFailure.reason)
                     .startsWith(QStringLiteral("node2 is not in the fence domain")));
         QCOMPARE(statusFindingsOf(s).first().id, QStringLiteral("health.nextFailure"));

@@ -106,9 +106,12 @@ private slots:
         QCOMPARE(logText(second->title), u"vm2: link down, current data on n1"_s);
         QVERIFY(logText(second->consequence).contains(u"keep DRBD's constraint"));
         QVERIFY(logText(second->nextStep).contains(u"resyncs automatically"));
+        QCOMPARE(logText(health.nextFailure.headline), u"No failover if either node fails"_s);
         QCOMPARE(
             logText(health.nextFailure.reason),
-            u"vm2: the current data is only on n1; DRBD's constraint must stay until n2 has resynced"_s);
+            u"vm2: the current data is only on n1; DRBD's constraint must stay until n2 has "
+            u"resynced; "
+            "vm1: the current data is only on n2; DRBD's constraint must stay until n1 has resynced"_s);
     }
 
     void aSuspendedPrimaryDoesNotDiverge()
@@ -149,6 +152,24 @@ private slots:
             .replace("/UpToDate", "/Inconsistent");
         QVERIFY(!findingLinesOf(VerbKind::Fence, n1, outputs.snapshot()).contains(u"copy."));
         QVERIFY(findingLinesOf(VerbKind::Fence, n2, outputs.snapshot()).contains(u"copy.only"));
+    }
+
+    void aGuestThatReadsFromThePeerDependsOnItAndOnTheLink()
+    {
+        Outputs outputs = outputsWith(Cable::Connected);
+        outputs.byNode[n1][u"drbd"_s].replace("ds:UpToDate", "ds:Diskless");
+        outputs.byNode[n2][u"drbd"_s].replace("/UpToDate", "/Diskless");
+        const ClusterSnapshot snapshot = outputs.snapshot();
+        const QList<ReplicationView> replication = replicationOf(snapshot);
+        const auto fateOf = [&](const QString &guest, const Failure &failure) {
+            const Prediction predicted = FailureModel(snapshot, replication).predict({failure});
+            return firstWith(predicted.guests, &GuestFate::id, idFromGuestName(guest))->fate;
+        };
+        const Failure cut{FailureKind::ReplicationLink, {}};
+        QCOMPARE(fateOf(u"vm2"_s, {FailureKind::Hang, n2}), Fate::StaysDown);
+        QCOMPARE(fateOf(u"vm2"_s, cut), Fate::Unknown); // Pacemaker may move it
+        QCOMPARE(fateOf(u"vm1"_s, {FailureKind::Hang, n1}), Fate::GoesOn);
+        QCOMPARE(fateOf(u"vm1"_s, cut), Fate::GoesOn);
     }
 
     void losingANodePausesTheGuestsOfItsPeer()
