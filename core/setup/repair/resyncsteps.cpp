@@ -43,6 +43,35 @@ Step withPrecheck(std::function<Expected<void>(Shell &)> check, Step step)
     return step;
 }
 
+// Empty if the planned device may be written to.
+Message backingObstacle(const SurveyedVolume &found, BackingContent expected, const NodeName &node,
+                        const VolumeReplacement &volume)
+{
+    const QList<Argument> place{volume.device, node.text()};
+    if (found.backing != volume.device)
+        return Message::tr("%1 on %2 is not the disk of %3. Nothing was written to it.",
+                           {volume.device, node.text(), volume.failed.target});
+    if (found.content == BackingContent::Missing)
+        return Message::tr("%1 on %2 is missing or cannot be read. Nothing was written to it.",
+                           place);
+    if (!found.isDetached())
+        return Message::tr("%1 on %2 is already in use by DRBD. Nothing was written to it.", place);
+    if (found.sectorSize != 0 && volume.good.sectorSize != 0
+        && found.sectorSize != volume.good.sectorSize)
+        return Message::tr("%1 on %2 does not have the sector size of the other replica. Nothing "
+                           "was written to it.",
+                           place);
+    if (found.backingSize < volume.requiredSize())
+        return Message::tr("%1 on %2 is too small. Nothing was written to it.", place);
+    if (found.content == BackingContent::Data)
+        return Message::tr(
+            "%1 on %2 is in use, or cannot be proven blank. Nothing was written to it.", place);
+    if (found.content != expected)
+        return Message::tr(
+            "The DRBD metadata of %1 on %2 is not as planned. Nothing was written to it.", place);
+    return {};
+}
+
 Step withBackingCheck(BackingContent content, const NodeName &node, const VolumeReplacement &volume,
                       Step step)
 {
@@ -51,21 +80,10 @@ Step withBackingCheck(BackingContent content, const NodeName &node, const Volume
         const Expected<SurveyedVolume> found = readVolume(shell, node, volume.failed.target);
         if (!found)
             return tl::unexpected(found.error());
-        if (found->content == BackingContent::Missing && found->backing == volume.device)
-            return refused(Message::tr("%1 on %2 is missing or cannot be read. Nothing was written "
-                                       "to it.",
-                                       {volume.device, node.text()}));
-        if (found->sectorSize != 0 && volume.good.sectorSize != 0
-            && found->sectorSize != volume.good.sectorSize)
-            return refused(Message::tr("%1 on %2 does not have the sector size of the other "
-                                       "replica. Nothing was written to it.",
-                                       {volume.device, node.text()}));
-        if (found->isDetached() && found->backing == volume.device && found->content == content
-            && found->backingSize >= volume.requiredSize())
-            return {};
-        return refused(Message::tr("%1 on %2 is missing, in use, too small or not blank. Nothing "
-                                   "was written to it.",
-                                   {volume.device, node.text()}));
+        if (const Message obstacle = backingObstacle(*found, content, node, volume);
+            !obstacle.isEmpty())
+            return refused(obstacle);
+        return {};
     };
     return withPrecheck(check, std::move(step));
 }

@@ -331,7 +331,7 @@ private slots:
         QVERIFY(!writes(1, later + Failed::newMetadata, Failed::good));
     }
 
-    void aDiskThatCannotBeReadIsNotCalledChanged()
+    void aRefusalToWriteNamesItsOwnCause()
     {
         const ActionPlan plan = replacementPlan(Failed::state(Failed::blankBacking));
         const auto refusal
@@ -347,7 +347,17 @@ private slots:
                         .startsWith(u"The data generation of r1 on n1 cannot be read"));
             QVERIFY(refusal(step, Failed::missing, Failed::good)
                         .startsWith(u"/dev/sdb1 on n2 is missing or cannot be read"));
+            for (const auto &[change, cause] :
+                 {std::pair{"backing /dev/sda1\n", u"is not the disk of r1"},
+                  {"disks UpToDate/UpToDate\n", u"is already in use by DRBD"},
+                  {"disk-sectors 100\n", u"is too small"},
+                  {"disk-use mount /srv\n", u"is in use, or cannot be proven blank"}}) {
+                const QString said = refusal(step, change + ready, Failed::good);
+                QVERIFY2(said.contains(QStringView(cause)), qPrintable(said));
+            }
         }
+        QVERIFY(refusal(0, Failed::newMetadata, Failed::good).contains(u"metadata"));
+        QVERIFY(refusal(1, Failed::blankBacking, Failed::good).contains(u"metadata"));
     }
 
     void onlyTheBackingDeviceOfTheGivenHostIsChanged_data()
