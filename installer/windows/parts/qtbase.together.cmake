@@ -16,7 +16,7 @@ function(compile_together)
         UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 8)
     alone(Core corelib global/qlogging io/qurl io/qurlquery io/qurlrecode kernel/qmetaobject
         kernel/qmetaobjectbuilder serialization/qcborstreamreader serialization/qcborstreamwriter
-        serialization/qcborvalue text/qstring time/qjalalicalendar)
+        serialization/qcborvalue text/qstring text/qunicodetools time/qjalalicalendar)
     alone(Gui gui image/qpixmapcache kernel/qgenericpluginfactory kernel/qplatforminputcontextfactory
         kernel/qplatformintegrationfactory kernel/qplatformthemefactory kernel/qwindowsysteminterface
         text/qtextmarkdownwriter text/windows/qwindowsfontengine text/windows/qwindowsfontenginedirectwrite
