@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 4.4)
-project(binome VERSION 1.1.0 DESCRIPTION "Console for two-node high-availability clusters" LANGUAGES CXX)
+project(binome VERSION 1.2.0 DESCRIPTION "Console for two-node high-availability clusters" LANGUAGES CXX)
 
 option(BUILD_GUI "Build the GUI; if off, only core, binomectl and the lab are built" ON)
 option(BUILD_TESTING "Build the tests and the benchmarks" ON)

@@ -27,6 +27,7 @@
     <binary>binomectl</binary>
   </provides>
   <releases>
+    <release version="1.2.0" date="2027-01-10"/>
     <release version="1.1.0" date="2027-01-04"/>
     <release version="1.0.0" date="2027-01-01"/>
     <release version="0.1.0" date="2026-11-23"/>
