@@ -284,7 +284,7 @@ private slots:
         desk.source.publish(withoutQuorumServerVote());
         QCOMPARE(tray.tone(), Tone::Warning);
         QVERIFY2(tray.toolTipText().contains(
-                     u"No failover if node1 fails: 100, 101 and 102 would stay down"_s),
+                     u"No failover if either node fails: 100, 101 and 102 would stay down"_s),
                  qPrintable(tray.toolTipText()));
     }
 
