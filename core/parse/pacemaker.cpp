@@ -185,6 +185,26 @@ void takeStartTime(const XmlText &xml, PacemakerStatus &status)
     longest = std::max(longest, std::chrono::milliseconds(time.chopped(2).toUInt()));
 }
 
+// A migrating resource is listed on its source. While migrate_from is pending, it can be listed on
+// both nodes, with the target first.
+void listMigrationTargetLast(const XmlText &xml, PacemakerStatus &status)
+{
+    const QString id = xml.idOfNearest({QStringLiteral("resource_history")});
+    const NodeName target(xml.idOfNearest({QStringLiteral("node")}));
+    for (PacemakerResource &resource : status.resources) {
+        if (resource.id == id && resource.nodes.removeOne(target))
+            resource.nodes << target;
+    }
+}
+
+void takeOperation(const XmlText &xml, PacemakerStatus &status)
+{
+    const bool isPending = xml.attribute("call") == u"-1";
+    if (isPending && xml.attribute("task") == u"migrate_from")
+        listMigrationTargetLast(xml, status);
+    takeStartTime(xml, status);
+}
+
 struct Known {
     const char *parent; // null matches any parent
     const char *name;
@@ -202,7 +222,7 @@ constexpr std::array elements{
     Known{"fence_history", "fence_event", takeFencing},
     Known{"bans", "ban", takeBan},
     Known{"node", "resource_history", takeFailCount},
-    Known{"resource_history", "operation_history", takeStartTime},
+    Known{"resource_history", "operation_history", takeOperation},
 };
 
 void takeElement(const XmlText &xml, PacemakerStatus &status)

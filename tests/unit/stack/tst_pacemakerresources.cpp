@@ -8,6 +8,7 @@
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
+#include "tests/unit/pacemakerpair.h"
 
 using namespace Core;
 using namespace Testing;
@@ -71,6 +72,7 @@ class TstPacemakerResources : public QObject
     Q_OBJECT
 private slots:
     void onlySingleInstanceResourcesAreGuests();
+    void aMigrationKeepsItsDirectionToTheEnd();
     void complexResourcesAreNotReportedAsDown();
     void aFailedCloneInstanceIsReported();
     void aGroupBanAppliesToItsMembers();
@@ -82,6 +84,20 @@ private slots:
     void fenceTimeIsReadForEachRelease_data();
     void fenceTimeIsReadForEachRelease();
 };
+
+// crm_mon 3.0 printed this for a CIB in which vm1 returns from n2 to n1, during migrate_from.
+void TstPacemakerResources::aMigrationKeepsItsDirectionToTheEnd()
+{
+    PacemakerPair::Outputs outputs;
+    for (auto &probes : outputs.byNode)
+        probes[u"crm-mon"_s] = PacemakerPair::captured(u"migrating-back.crm-mon"_s);
+    const auto target = [&outputs] {
+        return guestNamed(u"vm1"_s, outputs.snapshot()).value_or(GuestView()).movingTo.text();
+    };
+    QCOMPARE(target(), u"n1"_s);
+    outputs.replace("\"n1\"", "\"n0\"").replace("\"n2\"", "\"n1\"").replace("\"n0\"", "\"n2\"");
+    QCOMPARE(target(), u"n2"_s);
+}
 
 void TstPacemakerResources::onlySingleInstanceResourcesAreGuests()
 {
