@@ -275,6 +275,19 @@ bool explains(const Problem &cause, const Problem &effect)
         || followsFromCause(cause, effect);
 }
 
+// The cause that the banner would show first is preferred. Among resources with the same problem,
+// a blocked failover belongs to the one that it quotes.
+bool isBetterCause(const Problem &cause, const Problem &best, const Problem &effect)
+{
+    if (cause.kind != best.kind || effect.kind != ProblemKind::NoFailover)
+        return cause.kind < best.kind;
+    const auto isQuoted = [&effect](const Problem &problem) {
+        return std::ranges::find_first_of(problem.evidence, effect.evidence)
+            != problem.evidence.end();
+    };
+    return isQuoted(cause) && !isQuoted(best);
+}
+
 // A user who accepted a warning has not accepted the outage that it causes later.
 void separateOutagesFromMilderAcceptances(Problems &problems)
 {
@@ -294,10 +307,10 @@ void linkProblems(Problems &problems)
     for (Problem &effect : problems) {
         if (effect.isAdvice())
             continue;
-        // Several causes may apply. The one that the banner would show first is preferred.
         const Problem *best = nullptr;
         for (const Problem &cause : std::as_const(problems)) {
-            const bool isBetter = &cause != &effect && (!best || cause.kind < best->kind);
+            const bool isBetter
+                = &cause != &effect && (!best || isBetterCause(cause, *best, effect));
             if (isBetter && !cause.isAdvice() && explains(cause, effect))
                 best = &cause;
         }

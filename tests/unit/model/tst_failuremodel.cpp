@@ -496,6 +496,22 @@ private slots:
         QCOMPARE(headline(s), u"Unsafe failover if either node fails"_s);
     }
 
+    void eachLostDiskExplainsItsOwnRisk()
+    {
+        ClusterSnapshot s = proven();
+        for (const int id : {1, 2}) {
+            degrade(s, id, id, DiskState::Diskless);
+            for (const int minor : {1, 2}) // each resource has its own line of /proc/drbd
+                drbd(s, id, minor).lines = {minor, minor};
+        }
+        QMap<QString, QString> causes;
+        for (const Problem &problem : healthOf(s, constantEvidenceAge(4s)).problems)
+            causes.insert(problem.id(), problem.explainedBy);
+        QVERIFY2(causes[u"failover.blocked:node1"_s].contains(u":r2"),
+                 qPrintable(causes[u"failover.blocked:node1"_s]));
+        QVERIFY(causes[u"failover.blocked:node2"_s].contains(u":r1"));
+    }
+
     void anExistingFailureIsNotPredictedAgain()
     {
         ClusterSnapshot s = proven();
