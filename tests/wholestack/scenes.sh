@@ -181,12 +181,16 @@ scene_loose_cable()
 
 is_diskless() { [[ $(on "$1" cat /proc/drbd) != *ds:UpToDate/* ]]; }
 is_online() { [[ $(on "$1" crm_mon -1) == *"Online: [ n1 n2 ]"* ]]; }
+has_low_score() { [ "$(on n1 crm_attribute --node "$1" --name "master-drbd-$2" --lifetime reboot --query --quiet)" = 10 ]; }
 scene_disk()
 {
-    local node
+    local guest node
     node=$(peer_of "$(host_of vm1)")
     break_disk "$node"
     poll_interval=2 wait_for 60 is_diskless "$node"
+    # At the agent's next monitor, Pacemaker moves the node's guest by itself, which would change a plan made earlier.
+    for guest in $(guests); do poll_interval=3 wait_for 120 has_low_score "$node" "$guest"; done
+    on n1 crm_resource --wait
     act node shutdown "$node"
     new_disk "$node"
     power_on "$node"
