@@ -4415,6 +4415,7 @@
     </message>
     <message>
         <source>on %1, promoted on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>sur %1, promu sur %2</translation>
     </message>
     <message>

@@ -35,13 +35,9 @@ bool isAsExpected(const Placement &before, const Placement &expected, const Plac
 
 Message placementText(const Placement &placement)
 {
-    const QString nodes = placement.nodes.join(QStringLiteral(", "));
     if (placement.nodes.isEmpty())
         return Message::tr("stopped");
-    if (placement.promoted.isEmpty())
-        return Message::tr("on %1", {nodes});
-    return Message::tr("on %1, promoted on %2",
-                       {nodes, placement.promoted.join(QStringLiteral(", "))});
+    return Message::tr("on %1", {placement.nodes.join(QStringLiteral(", "))});
 }
 
 Message placementDifferenceText(const QString &name, const Placement &actual,

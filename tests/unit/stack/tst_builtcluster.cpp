@@ -144,6 +144,17 @@ private slots:
                  u"drbd-vm1-clone is not promoted on n1, n2"_s);
     }
 
+    void aCloneThatStillRunsOnANodeIsNotDescribedByItsRoles()
+    {
+        const QStringList n1{u"n1"_s};
+        const Placements drained{{u"drbd-vm1-clone"_s, {.nodes = n1, .promoted = n1}}};
+        const ExpectedState expected{.goal = [](const PacemakerStatus &) { return Message(); },
+                                     .before = drained,
+                                     .after = drained};
+        QCOMPARE(logText(endStateDifferenceText(expected, builtOutputs().snapshot())),
+                 u"drbd-vm1-clone is on n1, n2 instead of on n1"_s);
+    }
+
     void storageIsNeverAGuest()
     {
         for (const char *section : {"basis", "change", "follow-up"})
