@@ -49,11 +49,14 @@ void ActionWork::reportRun(int step, const CommandTrace &trace)
 
 void ActionWork::reportProgress(int step, const StepProgress &progress)
 {
-    if (progress.fraction == 1.0) {
-        const std::lock_guard lock(m_summaryMutex);
-        m_summary = progress.text;
-    }
     m_record.progressed(step, progress);
+    const std::lock_guard lock(m_progressMutex);
+    if (progress.fraction == 1.0)
+        m_summary = progress.text;
+    // A step reports at each poll, and a terminal would print a line for each.
+    const StepProgress shown = std::exchange(m_shownProgress[step], progress);
+    if (shown.text == progress.text && shown.fraction == progress.fraction)
+        return;
     post([progress, step](ActionRun &to) { emit to.progressed(step, progress); });
 }
 
@@ -127,7 +130,7 @@ Message ActionWork::result(const ActionPlan &plan)
         return {};
     m_lockShell.begin(planningTimeout);
     const Message seen = resultOf(*plan.verb, *m_lockShell.latestSnapshot());
-    const std::lock_guard lock(m_summaryMutex);
+    const std::lock_guard lock(m_progressMutex);
     if (isDrill(plan.verb->kind))
         return m_summary;
     if (m_lockShell.snapshotFailed() || plan.verb->kind != VerbKind::Migrate || m_summary.isEmpty())
@@ -140,13 +143,18 @@ Expected<void> ActionWork::confirmLease(int /*index*/, const StepInfo & /*next*/
     return m_lock.confirmBeforeStep(m_main, m_reach, m_cancellation->token());
 }
 
-Expected<void> ActionWork::stepBegan(int index, const StepInfo & /*step*/)
+Expected<void> ActionWork::stepBegan(int index, const StepInfo &step)
 {
     if (Expected<void> logged = m_record.stepBegan(index); !logged) {
         if (m_record.isRequired() && (index == 0 || !m_cancellation->committed()))
             return logged;
         // A half-finished action is worse than an incomplete audit log.
         note(ActionWarnings::writeWarning(logged.error()));
+    }
+    {
+        // The first step of a nested plan is reported by its title, which may be this one.
+        const std::lock_guard lock(m_progressMutex);
+        m_shownProgress[index] = {step.title, {}};
     }
     post([index](ActionRun &run) {
         run.m_step = index;

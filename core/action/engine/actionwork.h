@@ -8,6 +8,7 @@
 #include "core/action/engine/clusterlock.h"
 #include "core/action/engine/nodeboard.h"
 
+#include <QHash>
 #include <QPointer>
 
 #include <mutex>
@@ -51,7 +52,8 @@ private:
     // Used to deliver output that arrives after its step has ended.
     const QPointer<ActionRun> m_link;
     std::atomic<int> m_recallReported = -1;
-    std::mutex m_summaryMutex;
+    std::mutex m_progressMutex; // guards the next two
+    QHash<int, StepProgress> m_shownProgress; // by step
     Message m_summary; // reported by the last completed step
     ClusterLock m_lock;
     QFuture<bool> m_released;

@@ -22,7 +22,7 @@ private slots:
     void absolutePathsResolveBelowTheRoot();
     void secretsStayOutOfTheOutput();
     void outputIsReportedWhileTheCommandRuns();
-    void stepProgressIsReported();
+    void stepProgressIsReportedWhenItChanges();
 };
 
 void TstActionShell::powerCommandsUseTheBmc()
@@ -123,20 +123,26 @@ void TstActionShell::outputIsReportedWhileTheCommandRuns()
     QVERIFY(rig.lines.first().startsWith(u"node1# sh -c"_s));
 }
 
-void TstActionShell::stepProgressIsReported()
+void TstActionShell::stepProgressIsReportedWhenItChanges()
 {
     Rig rig;
-    rig.plan.steps = {step(u"x"_s, [](Shell &sh) {
-        sh.reportProgress({message("half"), 0.5});
+    const auto poll = [](Shell &sh) {
+        sh.reportProgress({message("a step"), {}}); // its own title
+        for (const double share : {0.5, 0.5, 0.75, 0.75, 0.5})
+            sh.reportProgress({message("copying"), share});
+        sh.reportProgress({message("stalled"), 0.5});
+        sh.reportProgress({message("copying"), 0.5});
         return Expected<void>();
-    })};
+    };
+    rig.plan.steps = {step(u"x"_s, poll), step(u"y"_s, poll)};
     const ActionRunPtr run = rig.start();
     QList<double> reportedShares;
     QObject::connect(
         run.get(), &ActionRun::progressed, &rig.runner,
         [&](int, const StepProgress &now) { reportedShares << now.fraction.value_or(-1); });
     QVERIFY(rig.waitForRunEnd(run));
-    QCOMPARE(reportedShares, QList<double>({0.5}));
+    const QList<double> ofOneStep{0.5, 0.75, 0.5, 0.5, 0.5};
+    QCOMPARE(reportedShares, ofOneStep + ofOneStep);
 }
 
 BINOME_TEST(TstActionShell)
