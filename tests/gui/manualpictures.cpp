@@ -327,10 +327,9 @@ void paintJob(Gui::Theme &theme, const QDir &folder)
         if (step < copy)
             emit actions.feed->stepEnded(step);
     }
+    const Core::ReplicationView copied = Core::replicationOf(resyncing).first();
     emit actions.feed->progressed(
-        copy,
-        Core::progressOf(
-            Core::replicationOf(resyncing).first().sync.value_or(Core::SyncProgress())));
+        copy, Core::progressOf(copied.name, copied.sync.value_or(Core::SyncProgress())));
     save(window, folder, QStringLiteral("job"));
 }
 

@@ -155,7 +155,7 @@ Expected<SnapshotPtr> followVerify(Shell &shell, const NodeName &node, const Res
             return conditionNotMetError(Message::tr("The verification of %1 was interrupted: %2",
                                                     {resource.text(), word(now)}));
         if (side && side->peers.first().sync)
-            shell.reportProgress(progressOf(*side->peers.first().sync));
+            shell.reportProgress(progressOf(resource, *side->peers.first().sync));
         if (!shell.sleepFor(1s))
             return failure(ErrorKind::Timeout, Message::tr("The verification is not finished"));
     }

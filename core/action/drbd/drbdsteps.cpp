@@ -39,12 +39,12 @@ const SyncProgress *syncProgressOf(const std::optional<DrbdResource> &side)
                                                                       : nullptr;
 }
 
-void reportSync(Shell &shell, const Sides &sides)
+void reportSync(Shell &shell, const ResourceName &resource, const Sides &sides)
 {
     const SyncProgress *sync
         = syncProgressOf(sides.a) ? syncProgressOf(sides.a) : syncProgressOf(sides.b);
     if (sync)
-        return shell.reportProgress(progressOf(*sync));
+        return shell.reportProgress(progressOf(resource, *sync));
     if (sides.a && sides.b)
         shell.reportProgress(
             {message("%1 / %2", {word(connectionOf(*sides.a)), word(connectionOf(*sides.b))}),
@@ -79,7 +79,7 @@ Expected<void> followSync(Shell &shell, const ResourceName &resource, const Node
             shell.reportProgress({Message::tr("Both copies are in sync"), 1.0});
             return {};
         }
-        reportSync(shell, sides);
+        reportSync(shell, resource, sides);
         if (!shell.sleepFor(1s))
             return fullySyncedCondition(a, resource)(*now).and_then(
                 [&] { return fullySyncedCondition(b, resource)(*now); });
@@ -87,7 +87,7 @@ Expected<void> followSync(Shell &shell, const ResourceName &resource, const Node
 }
 } // namespace
 
-StepProgress progressOf(const SyncProgress &sync)
+StepProgress progressOf(const ResourceName &resource, const SyncProgress &sync)
 {
     StepProgress progress;
     const qint64 total = std::max(sync.total.value, sync.left.value);
@@ -95,12 +95,12 @@ StepProgress progressOf(const SyncProgress &sync)
     if (total > 0)
         progress.fraction = double(done.value) / double(total);
     const Rate rate{double(sync.speed.value_or(Bytes()).value)};
-    if (sync.finish && !sync.stalled)
-        progress.text
-            = Message::tr("%1 of %2, %3, %4 remaining",
-                          {done, Bytes{total}, rate, std::chrono::milliseconds(*sync.finish)});
-    else
-        progress.text = Message::tr("%1 of %2, %3", {done, Bytes{total}, rate});
+    // DRBD rounds its estimate down to a second, so it prints zero while data is left.
+    const std::chrono::milliseconds finish = sync.finish.value_or(0s);
+    const Message amounts = finish > 0s && !sync.stalled
+        ? Message::tr("%1 of %2, %3, %4 remaining", {done, Bytes{total}, rate, finish})
+        : Message::tr("%1 of %2, %3", {done, Bytes{total}, rate});
+    progress.text = Message::tr("%1: %2", {resource.text(), MessageList{amounts}});
     return progress;
 }
 

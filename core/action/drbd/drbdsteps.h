@@ -26,6 +26,6 @@ connectingCondition(const NodeName &node,
 Condition bothConnectedCondition(const NodeName &a, const NodeName &b,
                                  const ResourceName &resource);
 
-// The progress of a resync or verification, from the side that reports the most detail.
-StepProgress progressOf(const SyncProgress &sync);
+// The progress of a resync or verification. A step may follow several resources in turn.
+StepProgress progressOf(const ResourceName &resource, const SyncProgress &sync);
 } // namespace Core

@@ -65,14 +65,17 @@ Message copyObstacle(const RestoreStack &stack, const NodeName &node,
     return lost.isEmpty() ? lostDiskObstacle(stack, peerOf(snapshot, node), snapshot) : lost;
 }
 
-std::optional<SyncProgress> longestResync(const ClusterSnapshot &snapshot)
+std::optional<StepProgress> progressOfLongestResync(const ClusterSnapshot &snapshot)
 {
-    std::optional<SyncProgress> longest;
+    std::optional<StepProgress> progress;
+    Bytes mostLeft;
     for (const ReplicationView &view : replicationOf(snapshot)) {
-        if (view.sync && (!longest || view.sync->left > longest->left))
-            longest = view.sync;
+        if (view.sync && (!progress || view.sync->left > mostLeft)) {
+            progress = progressOf(view.name, *view.sync);
+            mostLeft = view.sync->left;
+        }
     }
-    return longest;
+    return progress;
 }
 
 Expected<void> followCopy(Shell &shell, const RestoreStack &stack, const NodeName &node)
@@ -88,8 +91,8 @@ Expected<void> followCopy(Shell &shell, const RestoreStack &stack, const NodeNam
             soundAt = time;
         else if (time - soundAt > replicaFaultPatience)
             return conditionNotMetError(obstacle);
-        if (const std::optional<SyncProgress> sync = longestResync(*now)) {
-            shell.reportProgress(progressOf(*sync));
+        if (const std::optional<StepProgress> progress = progressOfLongestResync(*now)) {
+            shell.reportProgress(*progress);
             advancedAt = time;
         }
         if (time - advancedAt > replicaConnectionTimeout || !shell.sleepFor(1s))

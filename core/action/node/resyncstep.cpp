@@ -20,6 +20,7 @@ struct Copies {
     Message apart; // describes a resource that is not connected
     bool alone = false; // the disconnected resource will not reconnect by itself
     std::optional<SyncProgress> sync; // the resync with the most data remaining
+    ResourceName syncing; // its resource
     bool differ = false;
     QStringList withoutDisk; // on the survivor, so they cannot resync
     QStringList withoutPeerDisk;
@@ -45,8 +46,10 @@ void addToSummary(Copies &copies, const ReplicationView &view, const DrbdResourc
     const bool same = side.disk == DiskState::UpToDate && !side.peers.isEmpty()
         && side.peers.constFirst().disk == DiskState::UpToDate;
     copies.differ = copies.differ || !same;
-    if (view.sync && (!copies.sync || view.sync->left > copies.sync->left))
+    if (view.sync && (!copies.sync || view.sync->left > copies.sync->left)) {
         copies.sync = view.sync;
+        copies.syncing = view.name;
+    }
 }
 
 Copies replicationSummaryOn(const NodeName &survivor, const ClusterSnapshot &now)
@@ -95,7 +98,7 @@ Expected<void> followResync(Shell &shell, const NodeName &rejoined, const NodeNa
         if (copies.apart.isEmpty() && !since)
             since = shell.clock().elapsed();
         if (copies.sync)
-            shell.reportProgress(progressOf(*copies.sync));
+            shell.reportProgress(progressOf(copies.syncing, *copies.sync));
         if (since && copies.apart.isEmpty()
             && hasWaitedEnough(copies, shell.clock().elapsed() - *since)) {
             return reportLostDisks(shell, survivor, copies.withoutDisk, onLostDisk).and_then([&] {

@@ -26,6 +26,7 @@ private slots:
     void waitsUntilTheReplicasAreConnected();
     void aStandAloneReplicaIsAnError();
     void replicasThatNeverConnectAreNamed();
+    void theProgressNamesTheResourceThatIsCopied();
     void aLostDiskEndsTheWait_data();
     void aLostDiskEndsTheWait();
     void aRequestRoundTripsThroughTheAuditLog();
@@ -104,6 +105,31 @@ void TstRejoin::replicasThatNeverConnectAreNamed()
     const Expected<void> seen = awaitReplicationStep(node(2), node(1)).verify(shell);
     QVERIFY(!seen);
     QVERIFY(logText(seen.error().what).contains(u"r1"_s));
+}
+
+void TstRejoin::theProgressNamesTheResourceThatIsCopied()
+{
+    using namespace std::chrono_literals;
+    const auto resync = [](ClusterSnapshot &s, int minor, qint64 left, std::chrono::seconds time) {
+        setDisks(s, minor, DiskState::UpToDate, DiskState::Inconsistent);
+        peerIn(s, 1, minor).connection = DrbdConnection::SyncSource;
+        peerIn(s, 2, minor).connection = DrbdConnection::SyncTarget;
+        peerIn(s, 1, minor).sync = peerIn(s, 2, minor).sync
+            = SyncProgress{.left = Bytes{left << 20},
+                           .total = Bytes{8 << 20},
+                           .finish = time,
+                           .speed = Bytes{2 << 20}};
+    };
+    FakeShell shell(drbdCluster());
+    shell.patience = 2;
+    shell.beforeEachPoll = [&](FakeShell &to) {
+        resync(to.snap, 1, to.pollCount == 1 ? 6 : 0, to.pollCount == 1 ? 3s : 0s);
+        resync(to.snap, 2, 1, 0s);
+    };
+    QVERIFY(!awaitReplicationStep(node(2), node(1)).verify(shell));
+    QCOMPARE(logText(shell.progressReports.value(0).text),
+             u"r1: 2.0 MiB of 8.0 MiB, 2.0 MiB/s, 3.0 s remaining"_s);
+    QCOMPARE(logText(shell.progressReports.value(1).text), u"r2: 7.0 MiB of 8.0 MiB, 2.0 MiB/s"_s);
 }
 
 void TstRejoin::aLostDiskEndsTheWait_data()
