@@ -146,8 +146,8 @@ private slots:
 
     void aCloneThatStillRunsOnANodeIsNotDescribedByItsRoles()
     {
-        const QStringList n1{u"n1"_s};
-        const Placements drained{{u"drbd-vm1-clone"_s, {.nodes = n1, .promoted = n1}}};
+        const QStringList first{u"n1"_s};
+        const Placements drained{{u"drbd-vm1-clone"_s, {.nodes = first, .promoted = first}}};
         const ExpectedState expected{.goal = [](const PacemakerStatus &) { return Message(); },
                                      .before = drained,
                                      .after = drained};
