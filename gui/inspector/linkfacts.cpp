@@ -126,10 +126,12 @@ QString syncLabel(const QString &name, const Core::SyncProgress &sync)
 
 QString syncCaption(const Core::SyncProgress &sync)
 {
+    // DRBD rounds its estimate down to a second, so zero says nothing.
+    const std::chrono::milliseconds finish = sync.finish.value_or(std::chrono::seconds());
     return Words::joined(
         {sync.speed ? Core::rateText(Core::Rate{double(sync.speed->value)}) : QString(),
          LinkText::tr("%1 left").arg(Core::sizeText(sync.left)),
-         sync.finish ? Core::durationText(std::chrono::milliseconds(*sync.finish)) : QString()});
+         finish.count() > 0 ? Core::durationText(finish) : QString()});
 }
 
 QString replicationLabel(const Core::ReplicationView &resource, const ClusterView &view)

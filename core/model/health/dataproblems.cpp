@@ -35,10 +35,11 @@ Message syncReason(const ReplicationView &view)
         return Message::tr("the resync is stalled");
     const Bytes speed = view.sync->speed.value_or(Bytes());
     const Rate rate{static_cast<double>(speed.value)};
-    if (view.sync->finish && view.source)
-        return Message::tr(
-            "%1 remaining at %2, syncing from %3",
-            {std::chrono::milliseconds(*view.sync->finish), rate, view.source->text()});
+    // DRBD rounds its estimate down to a second, so zero says nothing.
+    const std::chrono::milliseconds finish = view.sync->finish.value_or(std::chrono::seconds());
+    if (finish.count() > 0 && view.source)
+        return Message::tr("%1 remaining at %2, syncing from %3",
+                           {finish, rate, view.source->text()});
     return Message::tr("%1 done", {QStringLiteral("%1 %").arg(view.sync->percent, 0, 'f', 1)});
 }
 

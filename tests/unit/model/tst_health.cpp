@@ -18,6 +18,7 @@ private slots:
     void failoverIsUnknownWithoutProof();
     void anUnreachableClusterIsUnknownNotDown();
     void lostQuorumIsBad();
+    void aResyncWithDataLeftNeverHasNoTimeLeft();
     void differingConfigurationIsAFinding();
     void indicatorsDistinguishUnknownFromDown();
     void poweredOffNodeMakesTheIndicatorBad();
@@ -48,6 +49,23 @@ void TstHealth::anUnreachableClusterIsUnknownNotDown()
     const Health health = healthOf(s);
     QCOMPARE(health.service.state, VerdictState::Unknown);
     QCOMPARE(health.data.state, VerdictState::Unknown);
+}
+
+void TstHealth::aResyncWithDataLeftNeverHasNoTimeLeft()
+{
+    const auto reasonWith = [](std::chrono::seconds finish) {
+        ClusterSnapshot s = healthy();
+        DrbdPeer &ofSource = drbd(s, 1, 1).peers.first();
+        DrbdPeer &ofTarget = drbd(s, 2, 1).peers.first();
+        ofSource.connection = DrbdConnection::SyncSource;
+        ofTarget.connection = DrbdConnection::SyncTarget;
+        drbd(s, 2, 1).disk = ofSource.disk = DiskState::Inconsistent;
+        ofSource.sync = ofTarget.sync = SyncProgress{
+            .percent = 75, .left = Bytes{1 << 20}, .total = Bytes{4 << 20}, .finish = finish};
+        return logText(healthOf(s).data.reason);
+    };
+    QVERIFY(reasonWith(std::chrono::seconds(3)).startsWith(u"3.0 s remaining"));
+    QCOMPARE(reasonWith(std::chrono::seconds(0)), QStringLiteral("75.0 % done"));
 }
 
 void TstHealth::lostQuorumIsBad()
