@@ -42,8 +42,8 @@ int setUpLanConnection(const BmcLogin &login, os_handler_s *handler, ipmi_con_s 
     std::array<char *, 1> addresses{ip.data()};
     std::array<char *, 1> ports{port.data()};
     std::array parameters{
-        bytes(IPMI_LANP_PARMID_ADDRS, addresses.data(), 1),
-        bytes(IPMI_LANP_PARMID_PORTS, ports.data(), 1),
+        bytes(IPMI_LANP_PARMID_ADDRS, static_cast<void *>(addresses.data()), 1),
+        bytes(IPMI_LANP_PARMID_PORTS, static_cast<void *>(ports.data()), 1),
         bytes(IPMI_LANP_PARMID_USERNAME, user.data(), user.size()),
         bytes(IPMI_LANP_PARMID_PASSWORD, const_cast<char *>(password.view().data()),
               password.view().size()),

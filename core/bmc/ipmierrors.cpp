@@ -101,8 +101,9 @@ Error rmcpError(int code, const BmcAddress &bmc)
     case IPMI_RMCPP_INVALID_CONFIDENTIALITY_ALGORITHM:
     case IPMI_RMCPP_NO_CIPHER_SUITE_MATCHES:
         return noSharedSuite(bmc, detail);
+    default:
+        return genericBmcError(bmc, detail);
     }
-    return genericBmcError(bmc, detail);
 }
 
 // Completion codes during session setup; 80h and 81h belong to Set Session Privilege Level.
@@ -162,8 +163,9 @@ Error sessionError(int error, const QString &libraryMessage, const BmcAddress &b
         return olderProtocol(bmc, libraryMessage);
     case ETIMEDOUT:
         return silentBmc(bmc);
+    default:
+        return genericBmcError(bmc, codeText("error", error));
     }
-    return genericBmcError(bmc, codeText("error", error));
 }
 
 Error unsentError(int error, const BmcAddress &bmc)
@@ -193,8 +195,9 @@ Error chassisError(quint8 completionCode, const BmcAddress &bmc)
     case IPMI_DEVICE_IN_FIRMWARE_UPDATE_CC:
     case IPMI_BMC_INIT_IN_PROGRESS_CC:
         return busy(bmc, detail);
+    default:
+        return genericBmcError(bmc, detail);
     }
-    return genericBmcError(bmc, detail);
 }
 
 Error withLikelyCause(const Error &error, const BmcAddress &bmc)
