@@ -49,8 +49,9 @@ SocketResult socketFailure(int error)
         return {{}, SocketFailure::NoRoute, detail};
     case ETIMEDOUT:
         return {{}, SocketFailure::Timeout, detail};
+    default:
+        return {{}, SocketFailure::Other, detail};
     }
-    return {{}, SocketFailure::Other, detail};
 }
 
 using SocketAddress = std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)>;
